@@ -2,6 +2,7 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Output;
@@ -14,6 +15,12 @@ interface ImportCases extends Cases {
     private static String worker(String name) {
         return "<primitive id='%1$s' class='lsb' type='worker-%1$s'><operations><op name='monitor' interval='1'/>"
                 .formatted(name) + "</operations></primitive>";
+    }
+
+    /** The number of nodes on which the script /tmp/flag is started. */
+    private long flags() {
+        return IntStream.rangeClosed(1, 3).filter(node -> trio().at(node, "test", "-e", "/tmp/flag.up").status() == 0)
+                .count();
     }
 
     private Output imported(String resources, String constraints) {
@@ -33,6 +40,32 @@ interface ImportCases extends Cases {
         var unfenced = imported(worker("a"), "");
         assertThat(unfenced.err()).contains("If amcluster2 fails, quorum is lost").endsWith("down: service:a\n");
         assertThat(unfenced.status()).isEqualTo(1);
+    }
+
+    @Test
+    @Order(16)
+    default void importedInstancesRunOnlyWhileAnotherServiceHasAPrimary() {
+        String conf = imported(PDU + "<master id='ms'><primitive id='roles' class='ocf' provider='trio' type='Roles'/>"
+                + "</master><clone id='c'><primitive id='flag' class='lsb' type='/tmp/flag'/></clone>",
+                "<rsc_order id='o' first='ms' first-action='promote' then='c' then-action='start'/>").text();
+        String services = conf.substring(conf.indexOf("<service "), conf.indexOf("</rm>"));
+        for (int node = 1; node <= 3; node++) {
+            trio().put(node, "/tmp/flag", "#!/bin/sh\ncase $1 in start) touch $0.up ;; stop) rm -f $0.up ;; esac\n");
+            trio().at(node, "chmod", "+x", "/tmp/flag");
+        }
+        trio().settle();
+        trio().update("</rm>", services + "</rm>");
+        trio().await("all instances run", () -> flags() == 3);
+        assertThat(trio().state("service:ms-primary")).isEqualTo(trio().state("service:ms")).startsWith("started");
+
+        assertThat(trio().clusvcadm(1, "-r", "ms", "--wait").status()).isZero();
+        assertThat(trio().state("service:ms-primary")).isEqualTo(trio().state("service:ms")).startsWith("started");
+        trio().await("they run after a switchover", () -> flags() == 3);
+
+        assertThat(trio().clusvcadm(1, "-d", "ms").status()).isZero();
+        trio().await("they stop with the primary", () -> flags() == 0);
+        trio().update(services, "");
+        trio().settle();
     }
 
     @Test

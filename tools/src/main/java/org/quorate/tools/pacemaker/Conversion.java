@@ -58,7 +58,7 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
         var notes = new Notes();
         var cib = new Cib(configuration);
         var nodes = new Nodes(cib, corosync, notes);
-        var resources = new Resources(cib);
+        var resources = new Resources(cib, nodes.all().size(), nodes.pingHosts(), notes.about(ServiceSection.class));
         List<Constraint> constraints = Constraints.read(cib, resources, notes.about(ServiceSection.class));
         var sections = new ClusterSections(cib, corosync, nodes, notes);
         Tag cluster = sections.tag(resources.all(), constraints, refused);

@@ -137,14 +137,78 @@ class FencingTest {
 
     @ParameterizedTest
     @CsvSource({"hostlist=n1 n2, n1 [fence [p [p port=n1]]]", "hostlist=AUTO, n1 [fence [p [p port=n1]]]",
-        "hostlist=n1|outlet_config=/etc/outlets, n1"})
-    void translatesTheRackPduPluginOnlyIfOutletsAreNamedAfterNodes(String parameters, String node) {
+        "hostlist=n2, n1"})
+    void translatesTheRackPduPlugin(String parameters, String node) {
         assertThat(nodes(CibText.of(primitive("p", "stonith:external/rackpdu", parameters("pduip=pdu|" + parameters)))
                 .imported())).startsWith(node);
     }
 
     @ParameterizedTest
-    @CsvSource({"external/sbd, 0", "null, 0", "external/ssh, 0", "fence_kdump, 0", "external/vcenter, 1"})
+    @CsvSource(delimiter = '#', textBlock = """
+            external/vcenter # HOSTLIST=n1=vm1;n2=vm2|VI_SERVER=v # n1 n2    # plugin_HOSTLIST=n1=vm1;n2=vm2
+            external/libvirt # hostlist=n3:vm3,other              # n3       # plugin_hostlist=n3:vm3,other
+            ibmhmc           # ipaddr=hmc|priority=2              # n1 n2 n3 # plugin_ipaddr=hmc
+            apcmaster        # port=23|pcmk_host_list=n2          # n2       # plugin_port=23
+            external/own     # hostname=n2                        # n2       # plugin_hostname=n2
+            external/own     # hostname=switch                    # n1 n2 n3 # plugin_hostname=switch
+            external/ipmi    # hostname=n1|passwd_method=file     # n1       # plugin_passwd_method=file
+            external/rackpdu # hostlist=n1|outlet_config=/etc/o   # n1       # plugin_outlet_config=/etc/o
+            """)
+    void fenceGlueRunsAPluginThatNoAgentReplacesExactly(String plugin, String given, String fenced, String passed) {
+        var result = CibText.of(primitive("p", "stonith:" + plugin, parameters(given))).imported();
+        assertThat(result.elements("fencedevice")).singleElement().asString()
+                .startsWith("fencedevice name=p agent=fence_glue plugin=" + plugin).contains(" " + passed)
+                .doesNotContain("priority", "pcmk");
+        assertThat(nodes(result).stream().filter(node -> node.contains("[fence")).map(node -> node.substring(0, 2)))
+                .containsExactly(fenced.split(" "));
+        assertThat(result.status()).isZero();
+    }
+
+    @Test
+    void aPluginForOneMachineIsNotUsedForSeveralNodes() {
+        var result = CibText.of(primitive("p", "stonith:external/own", parameters("hostname=n1 n2"))).imported();
+        assertThat(nodes(result)).containsExactly("n1", "n2", "n3");
+        assertThat(result.kinds("p")).contains("left out");
+    }
+
+    @Test
+    void aGuestIsNotMerelyAskedToReboot() {
+        var result = CibText.of(primitive("p", "stonith:external/libvirt", parameters("reset_method=reboot")))
+                .imported();
+        assertThat(result.elements("fencedevice"))
+                .containsExactly("fencedevice name=p agent=fence_glue plugin=external/libvirt");
+        assertThat(result.err()).contains("switched off and on");
+    }
+
+    @Test
+    void looksThroughTheWrappersOfAgentsAndPlugins() {
+        var result = CibText.of(primitive("a", "stonith:rhcs/apc"),
+                primitive("b", "stonith:fence_legacy", parameters("plugin=ibmhmc")),
+                primitive("c", "stonith:fence_legacy", parameters("plugin=external/ssh"))).imported();
+        assertThat(result.elements("fencedevice")).containsExactly("fencedevice name=a agent=fence_apc",
+                "fencedevice name=b agent=fence_glue plugin=ibmhmc");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"diag, [b]", "reset, [b]", "poweroff, [b action=off]"})
+    void anActionBecomesOneThatCutsThePower(String action, String device) {
+        var result = CibText.of(board("b", "pcmk_host_list=n1|pcmk_reboot_action=" + action)).imported();
+        assertThat(nodes(result)).startsWith("n1 [fence [b " + device + "]]");
+        assertThat(result.err().contains("no crash dump")).isEqualTo(action.equals("diag"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fence_apc, target-role=Stopped, n1", "external/stonith-helper, '', n1 [fence [pdu [pdu port=1]]]"})
+    void whatIsLeftOfALevelFencesAloneOnlyIfTheRestSwitchedNothing(String other, String options, String node) {
+        var result = CibText.of(PDU, primitive("other", "stonith:" + other, meta(options))).section("""
+                <fencing-topology><fencing-level id='l' target='n1' index='1' devices='other,pdu'/></fencing-topology>
+                """).imported();
+        assertThat(nodes(result)).startsWith(node, "n2 [fence [pdu [pdu port=2,3]]]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"external/sbd, 0", "null, 0", "external/ssh, 0", "fence_kdump, 0", "external/kdumpcheck, 0",
+        "fence_dummy, 0", "fence_heuristics_ping, 0", "fence_legacy, 1", "../plugin, 1"})
     void theWatchdogTakesOverWhereNoDeviceIsLeft(String type, int status) {
         var result = CibText.of(primitive("f", "stonith:" + type)).imported();
         assertThat(result.elements("fence_daemon")).containsExactly("fence_daemon watchdog=/dev/watchdog");

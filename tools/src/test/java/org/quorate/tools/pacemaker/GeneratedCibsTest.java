@@ -94,7 +94,7 @@ class GeneratedCibsTest {
         private String options() {
             return random.nextInt(4) > 0 ? "" : meta(pick("target-role=Stopped", "ordered=false", "collocated=false",
                     "clone-max=1", "clone-max=0", "migration-threshold=2", "critical=false", "priority=5",
-                    "clone-max=2"));
+                    "clone-max=2", "globally-unique=true|clone-node-max=2|clone-max=3"));
         }
 
         private String constraint() {

@@ -129,17 +129,28 @@ class LocationsTest {
     }
 
     @Test
-    void aCloneCannotWaitForOneWithFewerInstances() {
-        assertThat(CibText.of(cloned("few", meta("clone-max=2"), app("a")), cloned("many", app("b")))
-                .constraints(order("few", "many")).imported().kinds("few-then-many")).containsExactly("left out");
-    }
-
-    @Test
     void saysThatANodeWhichMustNotBePromotedLosesItsReplica() {
         var cib = CibText.of(promotable("ms", app("a")))
                 .constraints(rule("ms", BAN + " role='Master'", "#uname eq n3"));
         assertThat(domains(cib)).containsExactly("only-n1-n2 restricted=1 [n1] [n2]");
         assertThat(cib.imported().err()).contains("NO REPLICA");
+    }
+
+    @Test
+    void oneServiceOnTheCoordinatorRunsAnywhereButASecondOrItsOppositeCannot() {
+        var result = CibText.of(app("not"), app("a"), app("b")).constraints(rule("not", BAN, "#is_dc eq true"),
+                rule("a", BAN, "#is_dc eq false"), rule("b", BAN, "#is_dc eq false")).imported();
+        assertThat(result.services()).containsExactly("not autostart=0 (not)", "a (a)", "b autostart=0 (b)");
+        assertThat(result.kinds("a-rule")).containsExactly("approximated");
+    }
+
+    @Test
+    void aPingdWithoutHostsChecksThePingNodes() {
+        var result = Imported.of(CibText.of(app("a"), cloned("c", primitive("p", "ocf:pacemaker:pingd")))
+                .constraints(rule("a", BAN, "pingd lte 0")).toString()
+                .replace("</nodes>", "<node id='9' uname='gateway' type='ping'/></nodes>"));
+        assertThat(result.elements("check")).singleElement().asString().contains("ping -q -c1 -w3 gateway");
+        assertThat(result.services()).containsExactly("a require=pingd (a)");
     }
 
     @Test
@@ -149,6 +160,7 @@ class LocationsTest {
                 rule("ms", BAN + " role='Master'", "#uname ne n1").replace("ms-rule", "drbd-fence-by-handler-r0-ms"))
                 .imported();
         assertThat(result.kinds("cli-ban-a-on-n1")).containsExactly("ignored");
+        assertThat(result.err()).contains("'clusvcadm --ban service:a -m n1'");
         assertThat(result.services()).containsExactly("a (a)", "ms instances=all autostart=0 (drbd primary)");
     }
 

@@ -43,6 +43,22 @@ class ResourcesTest {
                 .startsWith(element + " [");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            heartbeat:IPaddr;      1=10.0.0.9;                    IPaddr ip=10.0.0.9
+            ocf:heartbeat:IPaddr2; 1=10.0.0.9/24/eth1;            IPaddr2 ip=10.0.0.9 cidr_netmask=24 nic=eth1
+            heartbeat:IPaddr;      1=10.0.0.9/8/10.1.1.1;         IPaddr ip=10.0.0.9 cidr_netmask=8 broadcast=10.1.1.1
+            heartbeat:Filesystem;  2=/srv|1=/dev/sdb;             Filesystem device=/dev/sdb directory=/srv
+            ocf:heartbeat:LVM;     1=old|volgrpname=new;          LVM volgrpname=new
+            ocf:heartbeat:LVM;     1=vg|2=more;                   LVM parameter.1=vg parameter.2=more
+            ocf:test:LVM;          1=vg;                          LVM parameter.1=vg
+            """)
+    void numberedParametersGetTheNamesThatHeartbeatsScriptsGaveThem(String agent, String given, String written) {
+        var result = CibText.of(primitive("r", agent, parameters(given))).imported();
+        assertThat(result.elements("ocf")).singleElement().asString().contains(" type=" + written + " [");
+        assertThat(result.kinds("r")).containsExactly("approximated");
+    }
+
     @Test
     void keepsValuesAsTheyAreAndRenamesParametersThatAreOurs() {
         assertThat(CibText.of(app("a", parameters("name=n|type=t|x=&lt;&amp;&quot;&#10;&#9; é --"))).imported()
@@ -127,7 +143,9 @@ class ResourcesTest {
         return Stream.of("<bundle id='x'>" + app("inner") + "</bundle>",
                 primitive("x", "ocf:pacemaker:remote"), primitive("x", "ocf:pacemaker:controld"),
                 primitive("x", "ocf:pacemaker:ClusterMon"), primitive("x", "upstart:job"), primitive("x", "ocf:..:sh"),
-                cloned("x", meta("globally-unique=true|clone-node-max=2"), app("inner")),
+                promotable("x", meta("globally-unique=true|clone-node-max=2"), app("inner")),
+                cloned("x", meta("clone-node-max=2"), primitive("a", "ocf:heartbeat:IPaddr2", parameters("ip=1.1"))),
+                primitive("x", "heartbeat:drbddisk", parameters("1=r0")), app("x", parameters("parameter.1=a")),
                 cloned("c", meta("globally-unique=true"), primitive("x", "ocf:heartbeat:IPaddr2", parameters("ip=a"))),
                 promotable("x", meta("master-max=2"), app("inner")),
                 cloned("c", primitive("x", "ocf:heartbeat:Filesystem", parameters("fstype=ext4"))),

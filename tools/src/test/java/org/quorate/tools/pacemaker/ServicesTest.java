@@ -187,6 +187,47 @@ class ServicesTest {
     }
 
     @Test
+    void instancesWaitForThePrimaryOfAnotherServiceThroughAStandIn() {
+        var result = CibText.of(DRBD, cloned("c", app("a")), cloned("d", app("b")))
+                .constraints(order("ms:promote", "c:start"), order("ms:promote", "d:start")).imported();
+        assertThat(result.services()).containsExactly("ms instances=all (drbd primary)", "ms-primary with=service:ms",
+                "c instances=all depend=service:ms-primary (a)", "d instances=all depend=service:ms-primary (b)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, d instances=all depend=service:c-running (b)", "true, d instances=all autostart=0 (b)"})
+    void instancesWaitForOneOnAnotherNodeUnlessTheyAreInterleaved(boolean interleave, String service) {
+        assertThat(CibText.of(cloned("c", meta("clone-max=2"), app("a")),
+                cloned("d", meta("interleave=" + interleave), app("b"))).constraints(order("c", "d")).imported()
+                .services()).contains(service);
+    }
+
+    @Test
+    void aPromotionThatWaitsForTheContentOfAPrimaryFollowsThatContent() {
+        var result = CibText.of(DRBD, app("fs"), promotable("gate", app("port"))).constraints(
+                with("fs", "ms:Promoted"), order("ms:promote", "fs:start"),
+                with("gate:Promoted", "fs"), order("fs:start", "gate:promote")).imported();
+        assertThat(result.services()).containsExactly("ms instances=all (drbd primary)", "fs with=service:ms (fs)",
+                "gate instances=all with=service:fs (port primary)");
+    }
+
+    @Test
+    void aServiceThatMustAvoidInstancesGetsTheOtherNodes() {
+        var cib = CibText.of(cloned("c", app("a")), app("b")).constraints(colocation("b", "c", "-INFINITY"));
+        assertThat(cib.imported().kinds("b-with-c")).containsExactly("left out");
+
+        var result = cib.constraints(location("c", "n3", "-INFINITY")).imported();
+        assertThat(result.services()).contains("b domain=only-n3 (b)");
+        assertThat(result.kinds("b-with-c")).containsExactly("approximated");
+    }
+
+    @Test
+    void theNoteOnAnUnmanagedMemberNamesTheOrder() {
+        assertThat(CibText.of(group("g", app("a"), app("b", meta("is-managed=false")))).imported().err())
+                .contains("'clusvcadm --unmanage service:g --resource b'");
+    }
+
+    @Test
     void negativeColocationsBecomeApart() {
         assertThat(CibText.of(app("a"), app("b"), app("c"), DRBD).constraints(colocation("b", "a", "-INFINITY"),
                 colocation("ms:Promoted", "c", "-5000")).imported().services())

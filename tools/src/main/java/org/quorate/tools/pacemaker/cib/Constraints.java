@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,6 +13,10 @@ import org.quorate.tools.pacemaker.output.Origin;
 
 /** Reads the constraints of a CIB, and breaks resource sets into pairs. */
 public final class Constraints {
+    private static final String INSTANCE = "(.+):[0-9]+";
+    private static final String COPIES_IN_SET = "a unique clone cannot be converted in a resource set; write one"
+            + " constraint for each pair";
+
     private final Cib cib;
     private final Resources resources;
     private final Notes notes;
@@ -50,6 +55,10 @@ public final class Constraints {
             element.reported();
             return;
         }
+        if (namesLostInstance(element)) {
+            unsupported(element, "it names one instance of a clone, and no rule can; use a failover domain");
+            return;
+        }
         switch (element.name()) {
             case "rsc_order" -> order(element, origin);
             case "rsc_colocation" -> colocation(element, origin);
@@ -66,8 +75,29 @@ public final class Constraints {
         }
     }
 
+    /** Only the instances that become services of their own can be named. */
+    private boolean namesLostInstance(Part constraint) {
+        return Stream.of("rsc", "with-rsc", "first", "then").flatMap(side -> id(constraint, side).stream())
+                .anyMatch(id -> id.matches(INSTANCE) && resources.named(id).isEmpty()
+                        && !resources.named(id.replaceFirst(INSTANCE, "$1")).isEmpty());
+    }
+
+    private static Optional<String> id(Part constraint, String side) {
+        return constraint.attribute(side)
+                .map(id -> id + constraint.attribute(side + "-instance").map(number -> ":" + number).orElse(""));
+    }
+
+    /** Whether it has several instances of one unique clone, of which Pacemaker would ask only for any one. */
+    private static boolean hasCopies(ResourceSet set) {
+        List<Copies> copies = set.members().stream().flatMap(member -> member.copies().stream()).toList();
+        return Set.copyOf(copies).size() < copies.size();
+    }
+
     private void unsupported(Part element, String why) {
-        var sets = Stream.concat(Stream.of(side(element, "rsc", Role.STARTED, "")), sets(element, false).stream());
+        var sides = Stream.of("rsc", "then").flatMap(side -> element.attribute(side).stream())
+                .map(id -> resources.named(id).isEmpty() ? id.replaceFirst(INSTANCE, "$1") : id)
+                .map(id -> new ResourceSet(named(element, id), false, Role.STARTED, "", element));
+        var sets = Stream.concat(sides, sets(element, false).stream());
         found.add(new Constraint.Unsupported(element.origin(), sets.flatMap(set -> set.members().stream()).toList(),
                 why));
         element.reported();
@@ -75,6 +105,10 @@ public final class Constraints {
 
     private void order(Part element, Origin origin) {
         List<ResourceSet> sets = sets(element, true);
+        if (sets.stream().anyMatch(Constraints::hasCopies)) {
+            unsupported(element, COPIES_IN_SET);
+            return;
+        }
         if (sets.isEmpty()) {
             String action = element.attribute("first-action", "start");
             sets = List.of(side(element, "first", Role.STARTED, action),
@@ -91,7 +125,10 @@ public final class Constraints {
             if (i + 1 < sets.size()) {
                 ResourceSet next = sets.get(i + 1);
                 pairs(set.last(), next.first(), (a, b) -> found.add(whole.order(origin, a, set, b, next)));
-                if (any && set.last().size() > 1) {
+                if (hasCopies(set)) {
+                    notes.approximated(origin, "what follows a unique clone stays down unless all of its instances"
+                            + " run, not just one of them");
+                } else if (any && set.last().size() > 1) {
                     notes.approximated(origin, "what follows a set stays down unless all of its resources run, not"
                             + " just one of them");
                 }
@@ -117,9 +154,17 @@ public final class Constraints {
     private void colocation(Part element, Origin origin) {
         int score = element.number("score").orElse(0);
         List<ResourceSet> sets = sets(element, false);
+        if (sets.stream().anyMatch(Constraints::hasCopies)) {
+            unsupported(element, COPIES_IN_SET);
+            return;
+        }
         if (sets.isEmpty()) {
             sets = List.of(side(element, "rsc", role(element, "rsc-role"), ""),
                     side(element, "with-rsc", role(element, "with-rsc-role"), ""));
+        }
+        if (score > 0 && hasCopies(sets.getLast())) {
+            unsupported(element, "'with' cannot mean any one of the services that a unique clone becomes");
+            return;
         }
         for (int i = 0; i < sets.size(); i++) {
             ResourceSet set = sets.get(i);
@@ -181,7 +226,8 @@ public final class Constraints {
             }
             cib.budget().steps(resources.all().size());
             sets.add(new ResourceSet(resources.all().stream()
-                    .filter(resource -> resource.top().equals(resource) && test.get().test(resource.id()) != inverted)
+                    .filter(resource -> resource.top().equals(resource)
+                            && test.get().test(resource.element().origin().id()) != inverted)
                     .toList(), false, common, "", element));
         }
         String discovery = element.word("resource-discovery", "always", "never", "exclusive").orElse("always");
@@ -203,7 +249,7 @@ public final class Constraints {
     }
 
     private ResourceSet side(Part element, String attribute, Role role, String action) {
-        return new ResourceSet(element.attribute(attribute).map(id -> named(element, id)).orElse(List.of()), false,
+        return new ResourceSet(id(element, attribute).map(id -> named(element, id)).orElse(List.of()), false,
                 role, action.toLowerCase(Locale.ROOT), element);
     }
 

@@ -27,11 +27,14 @@ public final class Resource {
     private final Kind kind;
     private final Optional<Resource> parent;
     private final Settings settings;
+    private final Optional<Copies> copies;
     private final List<Resource> children = new ArrayList<>(0);
 
-    private Resource(Part element, Kind kind, Optional<Resource> parent, Settings settings) {
+    private Resource(Part element, Origin origin, Kind kind, Optional<Resource> parent, Settings settings,
+            Optional<Copies> copies) {
         this.element = element;
-        this.origin = element.origin();
+        this.origin = origin;
+        this.copies = copies;
         this.kind = kind;
         this.parent = parent;
         this.settings = settings;
@@ -39,9 +42,24 @@ public final class Resource {
 
     /** Creates a resource as the last child of its parent. */
     static Resource create(Part element, Kind kind, Optional<Resource> parent, Settings settings) {
-        var resource = new Resource(element, kind, parent, settings);
+        var resource = new Resource(element, element.origin(), kind, parent, settings, Optional.empty());
         parent.ifPresent(above -> above.children.add(resource));
         return resource;
+    }
+
+    /** One instance of this resource and its content, in which a clone is a group. The ids end with the number. */
+    Resource copy(Copies all, int number, Optional<Resource> above) {
+        var own = new Settings(agent(), settings.options(), settings.inherited(), all.parameters(this, number),
+                settings.utilization(), settings.operations());
+        var copy = new Resource(element, origin.named(id() + "-" + number), kind == Kind.CLONE ? Kind.GROUP : kind,
+                above, own, Optional.of(all));
+        children.forEach(child -> copy.children.add(child.copy(all, number, Optional.of(copy))));
+        return copy;
+    }
+
+    /** The unique clone of which it is one instance, or part of one. */
+    public Optional<Copies> copies() {
+        return copies;
     }
 
     public Part element() {
@@ -74,6 +92,11 @@ public final class Resource {
 
     public List<Resource> children() {
         return Collections.unmodifiableList(children);
+    }
+
+    /** This resource and all that it contains, each before its children. */
+    Stream<Resource> subtree() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(Resource::subtree));
     }
 
     /** This resource, its parent, and so on. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.tools.pacemaker.cib.Resource.Kind;
+import org.quorate.tools.pacemaker.output.Notes;
 
 /** The resources of a CIB, and the names by which constraints can refer to them. */
 public final class Resources {
@@ -17,19 +18,66 @@ public final class Resources {
     private static final int ITEMS_PER_RESOURCE = 8;
 
     private final Cib cib;
+    private final List<String> pingHosts;
+    private final Notes notes;
     private final Values defaults;
     private final List<Resource> all = new ArrayList<>();
-    private final Map<String, Resource> byId = new HashMap<>();
+    private final Map<String, List<Resource>> byId = new HashMap<>();
     private final Map<String, List<Resource>> byTemplate = new HashMap<>();
 
-    /** Reads them. */
-    public Resources(Cib cib) {
+    /**
+     * Reads them.
+     *
+     * @param nodes     the number of cluster nodes
+     * @param pingHosts the hosts that pingd checks unless it names some
+     */
+    public Resources(Cib cib, int nodes, List<String> pingHosts, Notes notes) {
         this.cib = cib;
+        this.pingHosts = pingHosts;
+        this.notes = notes;
         // Pacemaker 1 had these two among the cluster options.
         this.defaults = cib.defaults("rsc_defaults")
                 .or(cib.properties().only("default-resource-stickiness", "resource-stickiness"))
                 .or(cib.properties().only("is-managed-default", "is-managed"));
-        cib.section("resources", name -> !name.equals("template")).forEach(element -> read(element, Optional.empty()));
+        cib.section("resources", name -> !name.equals("template")).stream()
+                .map(element -> read(element, Optional.empty()))
+                .forEach(top -> Copies.of(top, nodes).ifPresentOrElse(copies -> addCopies(top, copies),
+                        () -> top.subtree().forEach(this::add)));
+    }
+
+    /** A constraint names all instances by the id, and one of them by the id, a colon and its number. */
+    private void addCopies(Resource clone, Copies copies) {
+        List<Resource> originals = clone.subtree().toList();
+        var instances = new ArrayList<List<Resource>>();
+        for (int number = 0; number < copies.count(); number++) {
+            cib.budget().items((long) ITEMS_PER_RESOURCE * originals.size());
+            originals.forEach(one -> one.parameters().charge(cib.budget()));
+            instances.add(clone.copy(copies, number, Optional.empty()).subtree().toList());
+            for (int i = 0; i < originals.size(); i++) {
+                Resource copy = instances.getLast().get(i);
+                all.add(copy);
+                byId.putIfAbsent(originals.get(i).id() + ":" + number, List.of(copy));
+            }
+        }
+        for (int i = 0; i < originals.size(); i++) {
+            int place = i;
+            Resource original = originals.get(i);
+            name(original, instances.stream().map(instance -> instance.get(place)).toList());
+            notes.approximated(original.origin(), original.equals(clone) ? "each of its " + copies.count()
+                    + " instances becomes a service, which starts independently, and never moves to balance nodes"
+                    : "its instances are called " + original.id() + "-0 and so on, with a dash for the colon");
+        }
+    }
+
+    private void add(Resource resource) {
+        all.add(resource);
+        name(resource, List.of(resource));
+    }
+
+    private void name(Resource written, List<Resource> meant) {
+        byId.putIfAbsent(written.id(), meant);
+        written.element().written().attribute("template")
+                .ifPresent(id -> byTemplate.computeIfAbsent(id, _ -> new ArrayList<>()).addAll(meant));
     }
 
     /** All of them in the order of the file, each before its children. */
@@ -40,28 +88,26 @@ public final class Resources {
     /** The resource with this id, or those that have this tag or template. */
     List<Resource> named(String id) {
         if (byId.containsKey(id)) {
-            return List.of(byId.get(id));
+            cib.budget().items(byId.get(id).size() - 1);
+            return byId.get(id);
         }
         Optional<Part> defined = cib.definition("tag", id);
         defined.ifPresent(tag -> cib.budget().steps(tag.content().size()));
         List<Resource> found = defined.map(tag -> tag.children("obj_ref")
-                .flatMap(reference -> Stream.ofNullable(byId.get(reference.attribute("id", "")))).toList())
+                .flatMap(reference -> byId.getOrDefault(reference.attribute("id", ""), List.of()).stream()).toList())
                 .orElse(byTemplate.getOrDefault(id, List.of()));
         cib.budget().items(found.size());
         return found;
     }
 
-    private void read(Part element, Optional<Resource> parent) {
+    private Resource read(Part element, Optional<Resource> parent) {
         cib.budget().items(ITEMS_PER_RESOURCE);
         Kind kind = kind(element.name());
         var resource = Resource.create(element, kind, parent, settings(element, parent));
-        all.add(resource);
-        byId.putIfAbsent(resource.id(), resource);
-        element.written().attribute("template").ifPresent(id -> byTemplate.computeIfAbsent(id, _ -> new ArrayList<>())
-                .add(resource));
         if (kind != Kind.PRIMITIVE) {
             element.children(Resources::isResource).forEach(child -> read(child, Optional.of(resource)));
         }
+        return resource;
     }
 
     static boolean isResource(String element) {
@@ -86,6 +132,12 @@ public final class Resources {
                         typed.attribute("type", ""));
 
         Values parameters = values(sources, "instance_attributes");
+        if (HeartbeatScripts.isWrapper(agent, parameters)) {
+            notes.approximated(element.origin(), "the OCF agent " + agent.type() + " replaces Heartbeat's script, and"
+                    + " gets its arguments by name");
+            parameters = HeartbeatScripts.named(agent, parameters);
+            agent = new Agent("ocf", "heartbeat", agent.type());
+        }
         // Before Pacemaker 1.0, options were written among the parameters.
         Values options = values(sources, "meta_attributes").asOptions()
                 .or(parameters.only("target_role", "target-role")).or(parameters.only("target-role", "target-role"));
@@ -94,6 +146,9 @@ public final class Resources {
         }
         Values inherited = options.or(parent.map(above -> above.settings().inherited()).orElse(defaults));
         Values given = parameters.or(parent.map(Resource::parameters).orElse(Values.NONE));
+        if (agent.isOcf("pingd") && !pingHosts.isEmpty()) {
+            given = given.or(Values.of(Map.of("host_list", String.join(" ", pingHosts))));
+        }
         parent.ifPresent(above -> above.parameters().charge(cib.budget()));
         cib.budget().items(inherited.names().size());
         return new Resource.Settings(agent, options, inherited, given, values(sources, "utilization"),

@@ -117,6 +117,13 @@ public final class Values {
         return pairs.containsKey(name) ? new Values(Map.of(newName, pairs.get(name)), false) : NONE;
     }
 
+    /** The pairs whose names fail a test. */
+    Values without(Predicate<String> unwanted) {
+        var kept = new LinkedHashMap<>(pairs);
+        kept.keySet().removeIf(unwanted);
+        return new Values(kept, conditional);
+    }
+
     /** Counts a copy of the values against the budget. */
     void charge(Budget budget) {
         pairs.values().forEach(value -> budget.text(value.text()));

@@ -50,7 +50,7 @@ public final class ClusterSections {
      * @param refused the resources that the validator does not accept, with its reasons
      */
     public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
-        var devices = new FenceDevices(cib, resources, refused, notes);
+        var devices = new FenceDevices(cib, nodes, resources, refused, notes);
         var fencing = new Fencing(cib, nodes.all(), devices, constraints, notes);
         boolean sbd = List.of(devices.hadSbd(), options.is("have-watchdog", false), hasWatchdogTimeout())
                 .contains(true);
@@ -71,7 +71,7 @@ public final class ClusterSections {
             notes.about(Fencing.SUBJECT).approximated(cib.property("stonith-enabled"), "fencing cannot be switched"
                     + " off: a node that fails, or cannot stop a service, is fenced before its services move");
         }
-        cluster.add(nodes.tag(fencing, quorum.hasArbiter()));
+        cluster.add(nodes.tag(fencing, quorum.hasArbiter(), Utilization.places(resources)));
         cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag()));
         otherOptions();
         otherSection("alerts", "nobody is told of failures, because alert agents expect Pacemaker's variables; use"

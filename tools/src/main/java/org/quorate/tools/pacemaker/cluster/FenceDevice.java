@@ -25,12 +25,16 @@ final class FenceDevice {
     private static final Set<String> WITHOUT_PLUG = Set.of("fence_scsi", "fence_kdump", "fence_heuristics_ping");
     private static final Set<String> CONVERTED = Set.of("pcmk_host_list", "pcmk_host_map", "pcmk_host_check",
             "pcmk_host_argument", "pcmk_reboot_action", "action", "provides");
+    private static final Map<String, String> OLD_ACTIONS = Map.of("reset", "reboot", "poweroff", "off",
+            "poweron", "on");
 
     private final Resource resource;
     private final String name;
     private final String agent;
     private final Values parameters;
     private final String action;
+    /** Whether the CIB has it send an interrupt, on which a kernel may panic, and which proves nothing. */
+    private final boolean crashes;
     private final HostMap hostMap;
     /** The nodes that the resource lists, each with its plug if it has one. */
     private final Map<String, Optional<String>> listed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -42,7 +46,9 @@ final class FenceDevice {
         this.agent = agent;
         this.parameters = parameters;
         boolean onlyOff = CUT_STORAGE.contains(agent) || agent.equals("fence_kdump");
-        this.action = parameters.word("pcmk_reboot_action", parameters.word("action", onlyOff ? "off" : usualAction));
+        String asked = parameters.word("pcmk_reboot_action", parameters.word("action", onlyOff ? "off" : usualAction));
+        this.crashes = asked.equals("diag");
+        this.action = crashes ? usualAction : OLD_ACTIONS.getOrDefault(asked, asked);
         Optional<String> list = parameters.get("pcmk_host_list");
         words(list.orElse(""), "[\\s,;]+").forEach(node -> listed.put(node, Optional.empty()));
         this.hostMap = HostMap.parse(parameters.get("pcmk_host_map").orElse(""));
@@ -69,7 +75,13 @@ final class FenceDevice {
 
     /** Whether it only waits for a crash dump, so that it belongs before the devices that cut the power. */
     boolean waitsForDump() {
-        return agent.equals("fence_kdump");
+        return agent.equals("fence_kdump") || agent.equals(FencePlugins.BRIDGE)
+                && parameters.get("plugin").filter("external/kdumpcheck"::equals).isPresent();
+    }
+
+    /** Whether its success says nothing of the node, so that it must not be all of a method. */
+    boolean onlyAssists() {
+        return action.equals("on") || agent.startsWith("fence_heuristics_");
     }
 
     /** Whether it says which nodes it can fence. */
@@ -83,6 +95,9 @@ final class FenceDevice {
 
     /** Whether it hits the same machine whatever node it is asked to fence. */
     boolean hasOneTarget() {
+        if (agent.equals(FencePlugins.BRIDGE)) {
+            return FencePlugins.hasOneTarget(parameters, listed::containsKey);
+        }
         return fixedPlug().isPresent() || BOARD.matcher(agent).matches()
                 && parameters.get("ip").or(() -> parameters.get("ipaddr")).isPresent();
     }
@@ -129,6 +144,10 @@ final class FenceDevice {
         if (!lost.isEmpty()) {
             notes.approximated(resource.origin(), "no counterpart for " + String.join(", ", lost)
                     + "; fenced(8) describes its own retries, time limits and delays");
+        }
+        if (crashes) {
+            notes.approximated(resource.origin(), "its action is " + action + " instead of diag, which does not make"
+                    + " sure that the node stops; so fencing leaves no crash dump");
         }
         if (hostMap.malformed()) {
             notes.approximated(resource.origin(), "a part of pcmk_host_map is no NODE:PLUG, so a node may get no plug"

@@ -2,6 +2,7 @@ package org.quorate.tools.pacemaker.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,14 +20,17 @@ final class FenceDevices {
     private static final int LONGEST_NAME = 200;
 
     private final Cib cib;
+    private final Nodes nodes;
     private final Notes notes;
     private final Names names = new Names(LONGEST_NAME);
     private final List<FenceDevice> all = new ArrayList<>();
     private final Map<String, FenceDevice> enabled = new HashMap<>();
+    private final Set<String> withoutDevice = new HashSet<>();
     private boolean sbd;
 
-    FenceDevices(Cib cib, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
+    FenceDevices(Cib cib, Nodes nodes, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
         this.cib = cib;
+        this.nodes = nodes;
         this.notes = notes;
         for (Resource resource : resources) {
             if (resource.kind() != Resource.Kind.PRIMITIVE || !resource.agent().fences()) {
@@ -47,27 +51,43 @@ final class FenceDevices {
     }
 
     private void read(Resource resource, Notes general) {
-        String type = resource.agent().type();
-        Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type, resource.parameters());
+        String type = FencePlugins.type(resource);
+        Values parameters = resource.parameters();
+        Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type, parameters);
         if (FencePlugins.isSbd(type)) {
             sbd = true;
+            withoutDevice.add(resource.id());
             general.approximated(resource.origin(), "the watchdog replaces sbd, and uses no disk; disable sbd, which"
                     + " holds the device");
         } else if (FencePlugins.needsNoDevice(type)) {
-            general.approximated(resource.origin(), "the plugin " + type + " operates no device, so its nodes rely on"
+            withoutDevice.add(resource.id());
+            general.approximated(resource.origin(), type + " cannot make sure that a node is off, so its nodes rely on"
                     + " their other devices, or else on the watchdog");
-        } else if (resource.parameters().isIncomplete()) {
+        } else if (parameters.isIncomplete()) {
             general.leftOut(resource.origin(), "its parameters depend on a rule, or are kept by cibsecret");
         } else if (FencePlugins.isFenceAgent(type)) {
-            add(resource, type, resource.parameters());
+            add(resource, type, parameters);
         } else if (replacement.isPresent()) {
             notes.about(resource).approximated(resource.origin(), replacement.get().agent() + " replaces the plugin "
                     + type + "; test it with fence_check");
-            add(resource, replacement.get().agent(), replacement.get().translate(resource.parameters()));
+            add(resource, replacement.get().agent(), replacement.get().translate(parameters));
+        } else if (FencePlugins.canRun(type, parameters)) {
+            bridge(resource, type, notes.about(resource));
         } else {
-            general.leftOut(resource.origin(), type + " is a STONITH plugin, which fenced cannot run; add a fencedevice"
-                    + " with an agent of the package fence-agents");
+            general.leftOut(resource.origin(), "fence_glue cannot run " + type + " with these parameters; add a"
+                    + " fencedevice with an agent of the package fence-agents");
         }
+    }
+
+    private void bridge(Resource resource, String type, Notes own) {
+        own.approximated(resource.origin(), "fence_glue runs the plugin " + type + ", which each node needs, with"
+                + " cluster-glue. It is trusted as before, and fence_check cannot test it; make sure with fence_node"
+                + " that it resets a node that hangs");
+        if (FencePlugins.asksGuest(type, resource.parameters())) {
+            own.approximated(resource.origin(), "the guest is switched off and on, because its reset_method would not"
+                    + " reset one that hangs");
+        }
+        add(resource, FencePlugins.BRIDGE, FencePlugins.bridged(type, resource.parameters(), nodes::has));
     }
 
     private void add(Resource resource, String agent, Values parameters) {
@@ -82,6 +102,11 @@ final class FenceDevices {
         } else {
             enabled.putIfAbsent(resource.id(), device);
         }
+    }
+
+    /** Whether the resource of this id has become no device because it switches nothing. */
+    boolean switchesNothing(String id) {
+        return withoutDevice.contains(id);
     }
 
     /** Whether sbd was one of them. */

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,8 +36,12 @@ final class Fencing {
     private final Map<String, List<Method>> methods = new HashMap<>();
     /** The rules that keep each resource away from nodes. */
     private final Map<Resource, List<Rule>> bans = new HashMap<>();
+    /** What is left of a level that is not converted. One of two power supplies does not fence a node. */
+    private final Set<Use> insufficient = new HashSet<>();
 
     private record Method(String name, List<FenceDevice> devices) {}
+
+    private record Use(Node node, FenceDevice device) {}
 
     Fencing(Cib cib, List<Node> nodes, FenceDevices devices, List<Constraint> constraints, Notes notes) {
         this.cib = cib;
@@ -65,19 +68,22 @@ final class Fencing {
     private void level(Part level) {
         var origin = level.origin();
         Notes general = notes.about(SUBJECT);
-        List<Optional<FenceDevice>> used = Stream.of(level.attribute("devices", "").split(",", -1))
-                .map(id -> devices.enabled(id.strip())).toList();
+        List<String> ids = Stream.of(level.attribute("devices", "").split(",", -1)).map(String::strip).toList();
+        List<FenceDevice> used = ids.stream().flatMap(id -> devices.enabled(id).stream()).toList();
         cib.budget().steps(nodes.size());
         List<Node> targets = nodes.stream().filter(target(level)).toList();
         if (targets.isEmpty()) {
             general.ignored(origin, "its target is no cluster node");
-        } else if (used.stream().anyMatch(Optional::isEmpty)) {
+        } else if (used.size() < ids.size()) {
             general.ignored(origin, "one of its devices is missing, disabled or replaced by the watchdog");
-        } else if (used.size() > MOST || used.stream().allMatch(device -> device.get().action().equals("on"))) {
+            if (ids.stream().anyMatch(id -> devices.enabled(id).isEmpty() && !devices.switchesNothing(id))) {
+                targets.forEach(node -> used.forEach(device -> insufficient.add(new Use(node, device))));
+            }
+        } else if (used.size() > MOST || used.stream().allMatch(FenceDevice::onlyAssists)) {
             general.leftOut(origin, "a method has at most " + MOST + " devices, and one must switch the node off");
+            targets.forEach(node -> used.forEach(device -> insufficient.add(new Use(node, device))));
         } else {
-            var method = new Method(origin.id(), used.stream().map(Optional::get).toList());
-            targets.forEach(node -> add(node, method, origin));
+            targets.forEach(node -> add(node, new Method(origin.id(), used), origin));
         }
     }
 
@@ -106,8 +112,8 @@ final class Fencing {
         } else if (device.hasOneTarget()) {
             targets = inLevel ? List.of() : guessTarget(device);
         }
-        List<Node> open = targets.stream()
-                .filter(node -> !withLevels.contains(node.name()) && !device.action().equals("on")).toList();
+        List<Node> open = targets.stream().filter(node -> !withLevels.contains(node.name()) && !device.onlyAssists()
+                && !insufficient.contains(new Use(node, device))).toList();
         open.forEach(node -> add(node, new Method(device.name(), List.of(device)), origin));
         if (open.isEmpty() && !inLevel) {
             boolean unknown = device.hasOneTarget() && !device.listsNodes() && targets.isEmpty();
@@ -161,7 +167,8 @@ final class Fencing {
     /** The nodes that no device cuts off. Waiting for a crash dump helps only after a crash. */
     List<String> unfenced() {
         return nodes.stream().filter(node -> methods(node).stream()
-                .allMatch(method -> method.devices().stream().allMatch(FenceDevice::waitsForDump)))
+                .flatMap(method -> method.devices().stream())
+                .allMatch(device -> device.waitsForDump() || device.onlyAssists()))
                 .map(Node::name).toList();
     }
 

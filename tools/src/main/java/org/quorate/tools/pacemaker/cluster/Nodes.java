@@ -28,6 +28,7 @@ public final class Nodes {
     private final Notes notes;
     private final List<Node> all = new ArrayList<>();
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final List<String> pingHosts = new ArrayList<>();
 
     /** Reads them. */
     public Nodes(Cib cib, Corosync corosync, Notes notes) {
@@ -60,8 +61,14 @@ public final class Nodes {
     private void read(Part element, Optional<Corosync.Node> entry) {
         var origin = element.origin().named(element.attribute("uname", element.attribute("id", "")));
         String type = element.word("type", "member", "normal", "remote", "ping").orElse("member");
-        if (Set.of("remote", "ping").contains(type)) {
-            notes.leftOut(origin, "there are no " + type + " nodes; make it a full member");
+        if (type.equals("ping")) {
+            pingHosts.add(origin.id());
+            notes.approximated(origin, "a ping node is no member; a pingd without host_list becomes a check of it");
+            element.reported();
+            return;
+        }
+        if (type.equals("remote")) {
+            notes.leftOut(origin, "there are no remote nodes; make it a full member");
             element.reported();
             return;
         }
@@ -96,7 +103,13 @@ public final class Nodes {
         return Math.clamp(node.corosync().number("quorum_votes").orElse(1), 0, 255);
     }
 
-    Tag tag(Fencing fencing, boolean arbiter) {
+    /** The ping nodes of Heartbeat. */
+    public List<String> pingHosts() {
+        return List.copyOf(pingHosts);
+    }
+
+    /** Each node gets the places as capacity, besides its own. */
+    Tag tag(Fencing fencing, boolean arbiter, Map<String, Long> places) {
         var tag = new Tag("clusternodes");
         List<Long> ids = ids(arbiter ? HIGHEST_ID_WITH_ARBITER : Integer.MAX_VALUE);
         for (int i = 0; i < all.size(); i++) {
@@ -104,7 +117,7 @@ public final class Nodes {
             var element = new Tag("clusternode").set("name", node.name()).set("nodeid", ids.get(i));
             Notes own = notes.about(node.origin());
             links(node, element, own);
-            attributes(node, element, own);
+            attributes(node, element, own, places);
             fencing.addTo(node, element);
             tag.add(own.explain(element));
         }
@@ -136,7 +149,7 @@ public final class Nodes {
         }
     }
 
-    private void attributes(Node node, Tag element, Notes own) {
+    private void attributes(Node node, Tag element, Notes own, Map<String, Long> places) {
         if (node.isInStandby()) {
             element.set("maintenance", 1).comment("In standby; 'ccs_tool maintenance " + node.name()
                     + " off' ends that.");
@@ -149,7 +162,7 @@ public final class Nodes {
             own.ignored(node.origin(), "the node attributes " + String.join(", ", stored) + " are not carried over;"
                     + " agents mark stale replicas there, so switch over only while all replicas are in sync");
         }
-        Map<String, Long> capacity = Utilization.amounts(node.utilization());
+        Map<String, Long> capacity = Utilization.capacity(node, places);
         if (!capacity.isEmpty()) {
             element.set("capacity", Utilization.text(capacity));
         }

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.quorate.agents.OcfName;
 import org.quorate.config.edit.NewElement;
 import org.quorate.tools.pacemaker.cib.Agent;
+import org.quorate.tools.pacemaker.cib.Copies;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Values;
 
@@ -29,8 +30,9 @@ public final class Obstacles {
 
     private static String ofClone(Resource clone) {
         Values options = clone.settings().inherited();
-        if (options.number("clone-node-max").orElse(1) > 1 && options.is("globally-unique", true)) {
-            return "a node runs only one instance of a service; write a service for each unique instance";
+        if (Copies.sharesNodes(options)) {
+            return clone.isPromotable() ? "a node runs only one instance of a service with a primary"
+                    : "its instances share one address, which belongs on one node; use a load balancer";
         }
         return clone.isPromotable() && options.number("promoted-max").orElse(1) > 1
                 ? "a service has only one primary" : null;
@@ -71,7 +73,7 @@ public final class Obstacles {
 
     /** rgmanager reads {@code ref} and the names with two underscores itself. */
     private static boolean canPass(String name) {
-        return NewElement.isName(name) && name.matches("\\p{ASCII}{1,200}") && !name.startsWith("__")
-                && !name.matches("ref|xmlns|parameter_(name|provider|type)");
+        return NewElement.isName(OcfName.attribute(name)) && name.matches("\\p{ASCII}{1,200}")
+                && !name.startsWith("__") && !name.matches("ref|xmlns") && OcfName.parameter(name).equals(name);
     }
 }

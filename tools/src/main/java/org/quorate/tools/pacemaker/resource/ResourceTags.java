@@ -2,6 +2,7 @@ package org.quorate.tools.pacemaker.resource;
 
 import java.util.List;
 import java.util.Set;
+import org.quorate.agents.OcfName;
 import org.quorate.tools.pacemaker.cib.Agent;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.output.Names;
@@ -28,7 +29,8 @@ public final class ResourceTags {
     /** The element with its actions. Alone means that it is a VM that forms no service with other resources. */
     public static Tag tag(Resource primitive, String name, boolean alone, Actions actions, Notes notes) {
         Tag tag = VirtualMachine.isOne(primitive) ? VirtualMachine.tag(primitive, name, alone, notes)
-                : primitive.agent().standard().equals("ocf") ? ocf(primitive, name) : ofSystem(primitive, name, notes);
+                : primitive.agent().standard().equals("ocf") ? ocf(primitive, name, notes)
+                : ofSystem(primitive, name, notes);
         if (primitive.agent().isOcf("drbd")) {
             notes.approximated(primitive.origin(), "if drbd.conf has the handler crm-fence-peer, that no longer keeps a"
                     + " stale peer from being promoted; replace it");
@@ -38,12 +40,15 @@ public final class ResourceTags {
         return tag.from(primitive.origin());
     }
 
-    private static Tag ocf(Resource primitive, String name) {
+    private static Tag ocf(Resource primitive, String name, Notes notes) {
         Agent agent = primitive.agent();
         var tag = new Tag("ocf").set("name", name).set("provider", agent.provider()).set("type", agent.type());
         for (String parameter : primitive.parameters().namesBesides(OLD_OPTIONS)) {
-            tag.set(Set.of("name", "provider", "type").contains(parameter) ? "parameter_" + parameter : parameter,
-                    primitive.parameters().get(parameter).orElseThrow());
+            tag.set(OcfName.attribute(parameter), primitive.parameters().get(parameter).orElseThrow());
+        }
+        if (primitive.parameters().names().contains("1")) {
+            notes.approximated(primitive.origin(), "the agent gets its numbered parameters as variables, such as"
+                    + " OCF_RESKEY_1; if it is a script of Heartbeat, which takes arguments, call it from a <script>");
         }
         return tag;
     }

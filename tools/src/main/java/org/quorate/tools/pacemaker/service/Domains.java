@@ -71,12 +71,17 @@ final class Domains {
         }));
     }
 
-    /** Applies {@code clone-max}, and returns the nodes that stay allowed. */
-    private static List<Integer> limited(Service service, List<Integer> allowed) {
-        int most = service.members.stream().filter(member -> member.replicated)
+    /** The lowest {@code clone-max} of its clones. */
+    static OptionalInt mostInstances(Service service) {
+        return service.members.stream().filter(member -> member.replicated)
                 .flatMap(member -> member.resource.enclosing(Resource.Kind.CLONE).stream())
                 .flatMapToInt(clone -> clone.settings().inherited().number("clone-max").stream())
-                .map(count -> Math.max(count, 0)).min().orElse(allowed.size());
+                .map(count -> Math.max(count, 0)).min();
+    }
+
+    /** Applies {@code clone-max}, and returns the nodes that stay allowed. */
+    private static List<Integer> limited(Service service, List<Integer> allowed) {
+        int most = mostInstances(service).orElse(allowed.size());
         if (most >= allowed.size()) {
             return allowed;
         }

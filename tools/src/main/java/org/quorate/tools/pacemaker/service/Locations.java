@@ -6,9 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -20,6 +23,8 @@ import org.quorate.tools.pacemaker.cluster.Nodes;
 
 /** Adds up the location constraints to a score for each service and node. */
 final class Locations {
+    private static final String COORDINATOR = "#is_dc";
+
     private final Cib cib;
     private final Nodes nodes;
     private final List<Node> all;
@@ -35,6 +40,8 @@ final class Locations {
     private final Map<Resource, BitSet> opened = new HashMap<>();
     /** The only nodes of a top-level resource that has a constraint with {@code resource-discovery="exclusive"}. */
     private final Map<Resource, BitSet> exclusive = new HashMap<>();
+    /** The first service that runs on the node of Pacemaker's coordinator. */
+    private Optional<Service> onCoordinator = Optional.empty();
 
     Locations(Cib cib, Nodes nodes, Members members, Partition partition, Checks checks) {
         this.cib = cib;
@@ -74,7 +81,9 @@ final class Locations {
             exclusive.computeIfAbsent(member.resource.top(), _ -> new BitSet());
         }
         if (id.matches("cli-(ban|prefer|standby)-.*")) {
-            member.notes.ignored(location.origin(), "it is left over from a manual move");
+            member.notes.ignored(location.origin(), "it is left over from a manual move" + (rule.score() >= 0 ? ""
+                    : "; to keep the ban, run 'clusvcadm --ban " + partition.serviceOf(member).fullName() + " -m "
+                            + rule.node().orElse("NODE") + "'"));
         } else if (id.startsWith("drbd-fence-by-handler")) {
             member.drop(location.origin(), true, "DRBD has marked a peer's data as stale; let it resynchronize, and"
                     + " import again");
@@ -88,10 +97,27 @@ final class Locations {
             drop(location, member, "the resource that sets its attribute names no hosts");
         } else if (changing.isEmpty()) {
             addScores(location, member);
+        } else if (changing.equals(List.of(COORDINATOR)) && takesCoordinator(location, member)) {
+            member.notes.approximated(location.origin(), "no node is the DC, so it runs on any one node");
         } else if (changing.size() > 1 || location.exclusive()
                 || !requirements.add(location, member, partition.serviceOf(member), changing.getFirst())) {
             drop(location, member, "'require' cannot express this rule on " + String.join(" and ", changing));
         }
+    }
+
+    /**
+     * Whether the rule only ties a service to the elected node, which can be any. A second such service would have to
+     * share that node.
+     */
+    private boolean takesCoordinator(Constraint.Location location, Member member) {
+        Service service = partition.serviceOf(member);
+        Rule rule = location.rule();
+        if (service.hasInstances || location.exclusive() || isOptIn(cib) || rule.attributes().size() > 1
+                || rule.score(_ -> Optional.of("true")).orElse(0) < 0) {
+            return false;
+        }
+        onCoordinator = onCoordinator.or(() -> Optional.of(service));
+        return onCoordinator.get().equals(service);
     }
 
     /** Without a preference, even an infinite one, a service still runs only where it may. */
@@ -130,6 +156,34 @@ final class Locations {
         if (!Node.BUILT_IN.containsAll(location.rule().attributes())) {
             member.notes.approximated(location.origin(), "it is evaluated once, with the node attributes in the CIB");
         }
+    }
+
+    /**
+     * No rule keeps a service from instances. Where these run on all their allowed nodes, a ban from those does, unless
+     * it leaves no node.
+     */
+    void keepFromInstances(Link link) {
+        Service follower = partition.follower(link);
+        Service leader = partition.leader(link);
+        if (link.kind() != Link.Kind.APART || !link.mandatory() || !link.leader().isInstances()
+                || follower.hasInstances && !link.follower().isInstances()) {
+            return;
+        }
+        int[] own = scores(follower);
+        int[] others = scores(leader);
+        IntPredicate taken = node -> others[node] > -Score.INFINITY;
+        int[] shared = IntStream.range(0, all.size()).filter(taken).filter(node -> own[node] > -Score.INFINITY)
+                .toArray();
+        if (shared.length == 0 || shared.length == IntStream.of(own).filter(score -> score > -Score.INFINITY).count()) {
+            return;
+        }
+        int[] sums = scores.computeIfAbsent(follower, _ -> new int[all.size()]);
+        IntStream.of(shared).forEach(node -> sums[node] = -Score.INFINITY);
+        if (Domains.mostInstances(leader).orElse(all.size()) >= IntStream.range(0, all.size()).filter(taken).count()) {
+            IntStream.of(shared).forEach(link.follower().member().banned::set);
+        }
+        link.approximate(follower.name + " stays off all nodes that " + leader.name + " may use, even off one without"
+                + " an instance");
     }
 
     /** The score of each node for a service; minus infinity where it must not run. */

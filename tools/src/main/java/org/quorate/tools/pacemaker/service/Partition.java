@@ -103,6 +103,8 @@ final class Partition {
         Set<Pair> ordered = pairs(Link::isOrder);
         // The content of a primary starts last, so what the instances or the promotion wait for cannot be part of it.
         Set<Pair> awaited = pairs(link -> link.isOrder() && link.needsLeader() && link.follower().member().replicated);
+        Set<Pair> contentAwaited = pairs(link -> link.isOrder() && link.needsLeader()
+                && link.follower().member().replicated && !link.leader().member().replicated);
         BitSet replicated = replicatedSets();
         int[] cycles = Graph.of(members.size(), List.copyOf(pairs(Link::needsLeader)), Pair::follower, Pair::leader)
                 .components();
@@ -112,7 +114,7 @@ final class Partition {
                 return cycles[pair.follower()] == cycles[pair.leader()];
             }
             if (replicated.get(pair.follower())) {
-                return replicated.get(pair.leader()) || !awaited.contains(pair);
+                return !(replicated.get(pair.leader()) ? contentAwaited : awaited).contains(pair);
             }
             return link.leader().promoted() && !awaited.contains(new Pair(pair.leader(), pair.follower()))
                     || ordered.contains(pair) || ordered.contains(new Pair(pair.leader(), pair.follower()))

@@ -16,9 +16,9 @@ final class Policies {
     private final Cib cib;
     private final List<Map<String, Long>> capacities;
 
-    Policies(Cib cib, List<Node> nodes) {
+    Policies(Cib cib, List<Node> nodes, Map<String, Long> places) {
         this.cib = cib;
-        this.capacities = nodes.stream().map(node -> Utilization.amounts(node.utilization())).toList();
+        this.capacities = nodes.stream().map(node -> Utilization.capacity(node, places)).toList();
     }
 
     /** Gives a service its needs, unless they fit on no node, which the validator would refuse. */
@@ -27,14 +27,18 @@ final class Policies {
         service.members.stream().flatMap(member -> member.resource.lineage()).distinct()
                 .forEach(resource -> Utilization.amounts(resource.settings().utilization())
                         .forEach((name, amount) -> needs.merge(name, amount, Long::sum)));
+        if (!needs.isEmpty() && !Utilization.isUsed(cib)) {
+            service.notes.approximated(service.origin(), "its utilization is not converted, because no"
+                    + " placement-strategy uses it");
+            needs.clear();
+        }
+        service.sources().forEach(source -> Utilization.places(List.of(source)).keySet()
+                .forEach(name -> needs.merge(name, 1L, Long::sum)));
         if (needs.isEmpty()) {
             return;
         }
         cib.budget().steps((long) capacities.size() * needs.size());
-        if (!Utilization.isUsed(cib)) {
-            service.notes.approximated(service.origin(), "its utilization is not converted, because no"
-                    + " placement-strategy uses it");
-        } else if (service.hasInstances) {
+        if (service.hasInstances) {
             service.notes.approximated(service.origin(), "its instances take no capacity, so their nodes accept more"
                     + " services than before");
         } else if (capacities.stream().anyMatch(capacity -> needs.entrySet().stream()
@@ -87,7 +91,9 @@ final class Policies {
         for (Member member : service.members) {
             Values options = member.resource.settings().inherited();
             if (!member.resource.isManaged()) {
-                reasons.add(member.resource.id() + " is not managed");
+                reasons.add(member.resource.id() + " is not managed; then 'clusvcadm " + (service.members.size() == 1
+                        ? "-Z " + service.fullName() + "' freezes it"
+                        : "--unmanage " + service.fullName() + " --resource " + member.name + "' ends its checks"));
             }
             if (member.resource.isPromotable() && (Role.of(options.word("target-role", "")) == Role.UNPROMOTED
                     || options.number("promoted-max").orElse(1) < 1)) {

@@ -4,16 +4,19 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.quorate.tools.pacemaker.graph.DisjointSets;
 import org.quorate.tools.pacemaker.graph.Graph;
+import org.quorate.tools.pacemaker.output.Names;
 import org.quorate.tools.pacemaker.service.Link.Kind;
 
 /** Converts each link: to an order within a service, to {@code with}, {@code depend} or {@code apart}, or to a note. */
 final class Relations {
     private final Partition partition;
+    private final Names names;
     private final List<Link> inside = new ArrayList<>();
     private final List<Link> between = new ArrayList<>();
     /** The services that must run on one node. */
@@ -21,14 +24,15 @@ final class Relations {
 
     private record Pair(Service follower, Service leader) {}
 
-    private Relations(Partition partition) {
+    private Relations(Partition partition, Names names) {
+        this.names = names;
         this.partition = partition;
         this.tied = new DisjointSets(partition.services().size());
     }
 
     /** Fills in the services, whose allowed nodes must be known. */
-    static void convert(Partition partition, List<Link> links, int memberCount) {
-        var relations = new Relations(partition);
+    static void convert(Partition partition, List<Link> links, int memberCount, Names names) {
+        var relations = new Relations(partition, names);
         links.stream().filter(link -> link.kind() != Kind.APART && link.kind() != Kind.ALTERNATES)
                 .forEach(relations::sort);
         for (Link link : acyclic(relations.inside, memberCount, Link::followerIndex, Link::leaderIndex)) {
@@ -53,8 +57,8 @@ final class Relations {
             link.drop(link.isOrder() ? follower.name + " may start before " + leader.name + ", because there is no"
                     + " optional order between services" : follower.name + " may run on another node than "
                     + leader.name + "; 'with' would make the preference a must");
-        } else if (follower.hasInstances && leader.hasInstances && !link.leader().isInstances()) {
-            link.drop("a service with instances cannot refer to the primary of another");
+        } else if (!link.isOrder() && joinsInstancesToPrimary(link)) {
+            link.drop("a service with instances cannot run with the primary of another");
         } else if (!link.isOrder() && link.follower().isInstances() && !leader.hasInstances) {
             link.drop("instances cannot follow a service that runs on one node");
         } else if (!link.isOrder() && !follower.allowed.intersects(leader.allowed) && !follower.allowed.isEmpty()
@@ -63,6 +67,12 @@ final class Relations {
         } else {
             between.add(link);
         }
+    }
+
+    /** Between two services with instances, a rule that names the other means its instance on the same node. */
+    private boolean joinsInstancesToPrimary(Link link) {
+        return partition.follower(link).hasInstances && partition.leader(link).hasInstances
+                && !link.leader().isInstances();
     }
 
     private void sortInside(Link link) {
@@ -159,19 +169,25 @@ final class Relations {
     private void after(Link link, boolean hard) {
         Service follower = partition.follower(link);
         Service leader = partition.leader(link);
-        if (!follower.with.contains(leader) && follower.hasInstances && leader.hasInstances) {
-            if (follower.instances() > leader.instances()
-                    || follower.allowed.stream().anyMatch(node -> !leader.allowed.get(node))) {
-                link.drop("an instance can wait only for the one on its own node, and " + leader.name
-                        + " does not run on all of them");
-                return;
-            }
-            if (!link.follower().member().resource.settings().inherited().is("interleave", false)) {
+        boolean byNode = follower.hasInstances && leader.hasInstances && !follower.with.contains(leader);
+        boolean interleaved = byNode && link.follower().member().resource.settings().inherited()
+                .is("interleave", false);
+        boolean lacksInstance = byNode && (follower.instances() > leader.instances()
+                || follower.allowed.stream().anyMatch(node -> !leader.allowed.get(node)));
+        if (joinsInstancesToPrimary(link)) {
+            throughStandIn(follower, leader);
+        } else if (lacksInstance && (interleaved || leader.hasPrimary)) {
+            link.drop("an instance can wait only for the one on its own node, and " + leader.name
+                    + " does not run on all of them");
+            return;
+        } else if (lacksInstance) {
+            throughStandIn(follower, leader);
+            link.approximate("its instances wait for one instance of " + leader.name + ", and restart when that stops");
+        } else if (!follower.with.contains(leader)) {
+            follower.depend.add(leader);
+            if (byNode && !interleaved) {
                 link.approximate("each instance waits only for the one on its own node, as with interleave");
             }
-        }
-        if (!follower.with.contains(leader)) {
-            follower.depend.add(leader);
         }
         follower.dependsSoftly = !hard;
         link.leader().member().awaited |= link.kind() == Kind.AFTER;
@@ -180,6 +196,13 @@ final class Relations {
             link.approximate("it becomes symmetrical: " + follower.name + " runs only while " + leader.name + " does");
         }
         levels(link);
+    }
+
+    /** An ordinary service that is {@code with} the leader runs beside its primary, or else beside any instance. */
+    private void throughStandIn(Service follower, Service leader) {
+        leader.standIn = leader.standIn
+                .or(() -> Optional.of(names.claim(leader.name + (leader.hasPrimary ? "-primary" : "-running"))));
+        follower.dependThroughStandIn.add(leader);
     }
 
     /** A rule names whole services, not their instances or their primaries. */

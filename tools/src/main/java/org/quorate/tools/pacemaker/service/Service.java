@@ -38,6 +38,10 @@ final class Service {
     final Set<String> require = new LinkedHashSet<>();
     final Set<Service> with = new LinkedHashSet<>();
     final Set<Service> depend = new LinkedHashSet<>();
+    /** Those that its instances wait for as a whole, and not each on its own node. */
+    final Set<Service> dependThroughStandIn = new LinkedHashSet<>();
+    /** The name of an empty service beside its primary or one instance, for instances to depend on. */
+    Optional<String> standIn = Optional.empty();
     boolean dependsSoftly;
     final Set<Service> apart = new LinkedHashSet<>();
     boolean apartSoftly;

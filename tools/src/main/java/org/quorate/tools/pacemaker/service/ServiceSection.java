@@ -7,6 +7,7 @@ import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cluster.Nodes;
+import org.quorate.tools.pacemaker.cluster.Utilization;
 import org.quorate.tools.pacemaker.output.Names;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
@@ -45,17 +46,19 @@ public final class ServiceSection {
                 .map(Constraint.Location.class::cast).toList();
         Locations.markUninvited(cib, members, located);
         var partition = Partition.of(members.all(), links);
-        name(partition.services());
+        var names = new Names(LONGEST_NAME);
+        name(partition.services(), names);
 
         var checks = new Checks(members.checks(), notes);
         var locations = new Locations(cib, nodes, members, partition, checks);
         located.forEach(locations::add);
+        links.forEach(locations::keepFromInstances);
         var domains = new Domains(nodes.all(), cib.budget());
         List<Preference> preferences = Preference.ofAll(partition, links, locations);
         partition.services().forEach(service -> domains.assign(service, preferences.get(service.index)));
-        var policies = new Policies(cib, nodes.all());
+        var policies = new Policies(cib, nodes.all(), Utilization.places(resources));
         partition.services().forEach(policies::measure);
-        Relations.convert(partition, links, members.all().size());
+        Relations.convert(partition, links, members.all().size(), names);
         Importance.assign(partition.services());
 
         var rm = new Tag("rm").set("stop_failure", "fence").set("keep_orders", 1);
@@ -66,14 +69,16 @@ public final class ServiceSection {
         checks.addTo(rm);
         members.notifications().forEach(rm::add);
         var tags = new ServiceTags(partition.services(), members.all().size(), policies, notes);
-        partition.services().forEach(service -> rm.add(tags.tag(service)));
+        for (Service service : partition.services()) {
+            rm.add(tags.tag(service));
+            ServiceTags.standIn(service).ifPresent(rm::add);
+        }
         return new Converted(notes.explain(rm),
                 new Expectation(nodes.all(), members.all(), partition.services(), links, policies::isStopped));
     }
 
     /** The later parts of a group that is divided are named after their first resources. */
-    private static void name(List<Service> services) {
-        var names = new Names(LONGEST_NAME);
+    private static void name(List<Service> services, Names names) {
         var named = new HashSet<Resource>();
         for (Service service : services) {
             Member first = service.members.getFirst();

@@ -1,8 +1,8 @@
 package org.quorate.tools.pacemaker.service;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -47,6 +47,13 @@ final class ServiceTags {
         return tag;
     }
 
+    /** The service that stands for this one, if the instances of another need that. */
+    static Optional<Tag> standIn(Service service) {
+        return service.standIn.map(name -> new Tag("service").set("name", name).set("with", service.fullName())
+                .comment("Runs while " + service.name + " has " + (service.hasPrimary ? "a primary" : "an instance")
+                        + ", so that instances on any node can depend on that."));
+    }
+
     /** The ids that do not show in the elements themselves. */
     private static String sources(Service service) {
         Stream<String> resources = service.members.stream().flatMap(member -> member.resource.lineage()
@@ -57,12 +64,13 @@ final class ServiceTags {
     }
 
     private static void rules(Service service, Tag tag) {
-        list(tag, "with", service.with);
-        list(tag, "depend", service.depend);
+        list(tag, "with", service.with.stream().map(Service::fullName));
+        list(tag, "depend", Stream.concat(service.depend.stream().map(Service::fullName),
+                service.dependThroughStandIn.stream().map(leader -> "service:" + leader.standIn.orElseThrow())));
         if (service.dependsSoftly) {
             tag.set("depend_mode", "soft");
         }
-        list(tag, "apart", service.apart);
+        list(tag, "apart", service.apart.stream().map(Service::fullName));
         if (service.apartSoftly) {
             tag.set("apart_mode", "soft");
         }
@@ -71,9 +79,10 @@ final class ServiceTags {
         }
     }
 
-    private static void list(Tag tag, String attribute, Collection<Service> services) {
-        if (!services.isEmpty()) {
-            tag.set(attribute, services.stream().map(Service::fullName).collect(Collectors.joining(" ")));
+    private static void list(Tag tag, String attribute, Stream<String> services) {
+        String names = services.collect(Collectors.joining(" "));
+        if (!names.isEmpty()) {
+            tag.set(attribute, names);
         }
     }
 
