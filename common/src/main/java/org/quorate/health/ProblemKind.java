@@ -64,6 +64,16 @@ public enum ProblemKind {
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
             "Look at the service and its storage there. It is recovered if the check reaches its timeout."),
     LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),
+    STATE_READ_ONLY(Severity.WARNING, "{0} cannot write to /var/lib/cluster",
+            "Its cmand exits at the next change of membership, so one failure becomes two. Repair the file system, and"
+                    + " make it writable."),
+    STATE_FULL(Severity.WARNING, "{0} has no room in /var/lib/cluster",
+            "It cannot store its vote, an order or a new primary. Free some space there."),
+    WATCHDOG_FAILS(Severity.WARNING, "The watchdog of {0} does not work",
+            "The node takes no new services, and is not recovered by a reset. Load the driver, or correct the device"
+                    + " in cluster.conf."),
+    KEY_UNUSABLE(Severity.WARNING, "The cluster key on {0} is missing or wrong",
+            "The node could not rejoin after a restart. Copy /etc/cluster/authkey to it from another member."),
     NO_FENCING(Severity.WARNING, "{0} cannot be fenced",
             "If it fails, its services wait for a person. Add a fence method."),
     FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
@@ -73,6 +83,12 @@ public enum ProblemKind {
             "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
             "Remove the cause. clusvcadm -c {0} -m {1} starts it at once."),
+    NO_FIT_REPLICA(Severity.WARNING, "No replica of {0} could take over",
+            "It stays down if {1} fails, and the latest data may be only there. Repair a replica; each one's note in"
+                    + " clustat says what it lacks."),
+    REPLICA_UNFIT(Severity.WARNING, "The replica of {0} on {1} could not take over",
+            "If it is copying or catching up, this ends by itself. Otherwise check that it reaches the primary, also"
+                    + " through the firewall."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
             "It runs again. Find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
                     + " unfreeze the service."),
@@ -90,6 +106,12 @@ public enum ProblemKind {
             "It stays down if {1} fails. Install what is missing on {2}."),
     NODE_LACKS(Severity.WARNING, "{1} lacks something that {0} needs",
             "Install it there, or keep the service away with a restricted failover domain."),
+    SCRIPT_UNUSABLE(Severity.WARNING, "{1} cannot run a script of {0}",
+            "The service cannot start there. Make the script and its interpreter executable, on a file system without"
+                    + " noexec."),
+    NO_NETWORK(Severity.WARNING, "{1} has no working link for an address of {0}",
+            "The service cannot start there. Check the cable and the switch port, and that an interface is up in the"
+                    + " address's network."),
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
     FILE_DIFFERS(Severity.WARNING, "cluster.conf on {0} is not the active one",
