@@ -56,6 +56,24 @@ groups:
           summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
           description: clustat --why says what the service waits for.
 
+      - alert: QuorateReplicaLags
+        expr: max by (job, cluster, service, node) (quorate_instance_lag_bytes) > 256 * 1024 * 1024
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: the replica of {{ $labels.service }} on {{ $labels.node }} lags'
+          description: Check that node's disk and network. A failover to it takes longer, or loses data if asynchronous.
+
+      - alert: QuorateFencingUntested
+        expr: time() - max by (job, cluster) (quorate_fence_tested_timestamp_seconds) > 3 * 3600
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: the fence devices have not been tested for hours'
+          description: Run quorate check --now on a node.
+
       - alert: QuorateNodeSilent
         expr: up{job="quorate"} == 0 and on (job, cluster) up == 1
         for: 5m

@@ -45,6 +45,11 @@ const timeFormat = computed(
 
 export const formatTime = (ms: number) => (ms ? timeFormat.value.format(ms) : '');
 
+export function formatBytes(bytes: number) {
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${Math.round(bytes / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
+}
+
 /** "3 hours ago", in the largest unit that fits. */
 export function formatAge(ageMs: number) {
   const units = [

@@ -361,6 +361,8 @@ async function showsInstances() {
   assert.equal(JSON.parse((await check('--json')).split('\n')[0]).problems[0].kind, 'instance-failed');
   await sh(replica, `rm /etc/init.d/pair.broken; clusvcadm -c pair -m amcluster${replica}; :`);
   await see('replica', pair);
+  await heading('pair failed a short while ago');
+  await sh(1, 'clusvcadm -Z pair; clusvcadm -U pair');
 }
 
 async function addsAPrimaryAndACheckByForms() {

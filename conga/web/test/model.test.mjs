@@ -147,9 +147,10 @@ test('a list of dependencies follows a new name, and keeps the others when one i
 });
 
 const ACTIONS = ['relocate', 'restart', 'disable', 'unlock', 'maintenance-on', 'fence', 'leave'];
-for (const [when, { quorate = true, lost, ...status }, offered] of [
+for (const [when, { quorate = true, lost, advice, ...status }, offered] of [
   ['all is well', {}, ACTIONS.join(' ')],
   ['starts are locked', { locked: true }, 'disable unlock maintenance-on fence leave'],
+  ['it waits for another service', { advice: 'await-dependency' }, ACTIONS.slice(1).join(' ')],
   ['another node is lost', { lost: 'c' }, 'restart disable unlock maintenance-on fence leave'],
   ['the owner is lost', { lost: 'b' }, 'unlock maintenance-on fence leave'],
   ['rgmanager is stopped', { servicesKnown: false }, 'maintenance-on fence leave'],
@@ -160,6 +161,7 @@ for (const [when, { quorate = true, lost, ...status }, offered] of [
     const services = [{ name: 'web', owner: 'b' }];
     const state = {
       agents: { a: '' },
+      problems: advice ? [{ subject: 'web', advice }] : [],
       status: { quorum: { quorate }, servicesKnown: true, nodes: all, services, ...status },
     };
     assert.equal(ACTIONS.filter((action) => model.canSucceed(state, action, 'web')).join(' '), offered);

@@ -60,3 +60,23 @@ tests:
             exp_annotations:
               summary: 'a: service-down of service:web'
               description: Run quorate check on a node for the cause and the remedy.
+
+  - name: a lasting lag and an old test of the fence devices each raise one alert
+    interval: 1m
+    input_series:
+      - series: 'quorate_instance_lag_bytes{cluster="a", instance="n1", service="service:db", node="n2"}'
+        values: 300000000x15 0x200
+      - series: 'quorate_instance_lag_bytes{cluster="a", instance="n2", service="service:db", node="n2"}'
+        values: 300000000x15 0x200
+      - series: 'quorate_fence_tested_timestamp_seconds{cluster="a", instance="n1"}'
+        values: 1x215
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{alertname="QuorateReplicaLags"}', value: 1}]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3h
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 210m
+        exp_samples: [{labels: '{alertname="QuorateFencingUntested"}', value: 1}]

@@ -5,6 +5,7 @@ import {
   type ClusterNode,
   type ClusterState,
   type HealthProblem,
+  type Instance,
   type Service,
   type Status,
 } from '../types';
@@ -42,6 +43,9 @@ const TONES: Attributes = {
 
 export const toneOf = (state: string) => TONES[state] ?? 'busy';
 
+/** A replica that could not be promoted must not look healthy. Other instances have the tone of their state. */
+export const instanceTone = ({ role, canTakeOver }: Instance) => (role === 'replica' && !canTakeOver ? 'warn' : undefined);
+
 /** A record still says "started" while its owner is lost; nobody knows whether that is true. */
 export function serviceState(status: Status, service: Service) {
   const ownerGone = service.owner && status.nodes.find((node) => node.name === service.owner)?.state !== 'member';
@@ -71,7 +75,7 @@ export const problemsOf = (state: ClusterState, notices = false): Problem[] =>
       return {
         ...one,
         title: translate('problem.' + one.kind, names) ?? one.title,
-        remedy: translate('remedy.' + one.kind, names) ?? one.remedy,
+        remedy: translate('remedy.' + one.advice, [...names, ...one.related]) ?? one.remedy,
         tone: toneOf(one.severity),
         page: pageOf(one, state.status),
       };

@@ -7,11 +7,13 @@ export function canSucceed({ status, agents, problems }: ClusterState, action: s
   const managed = quorate && status.servicesKnown;
   const owner = status.services.find((one) => one.name === subject)?.owner;
   const inReach = managed && (!owner || nodeNamed(owner)?.state === 'member');
+  const isHeldBack = () =>
+    problems.some((one) => one.subject === subject && /^(await|enable)-dependency$|^await-node$/.test(one.advice));
   switch (action) {
     // Nothing starts on another node while one waits to be fenced.
     case 'enable':
     case 'relocate':
-      return inReach && !status.locked && !status.nodes.some((one) => one.state === 'lost');
+      return inReach && !status.locked && !status.nodes.some((one) => one.state === 'lost') && !isHeldBack();
     case 'restart':
       return inReach && !status.locked;
     case 'migrate':

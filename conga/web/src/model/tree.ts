@@ -73,6 +73,12 @@ export const ownerOf = (element: Tree): Tree =>
 export const splitDependencies = (list = '') => list.split(/\s+(?=(?:service|vm):)/).filter(Boolean);
 export const dependenciesOf = (service: Tree) => splitDependencies(service.attributes.depend);
 
+/** The services in `with` or `apart`, where a name may lack its type. */
+export const namedBy = (service: Tree, rule: string) =>
+  splitDependencies(service.attributes[rule]?.trim()).flatMap((names) =>
+    /^(service|vm):/.test(names) ? [names] : names.split(/\s+/),
+  );
+
 /** The attributes elsewhere that name an element, in document order, and their values after a new name or none. */
 export function referencesTo(element: Tree) {
   const where = (types: string[], key: string) =>

@@ -2,7 +2,7 @@
 import { type ComponentChildren } from 'preact';
 import { type PredictionsPlaces } from '../api-types';
 import { t } from '../i18n';
-import { nodeState, serviceState, toneOf, worstFirst } from '../model/health';
+import { instanceTone, nodeState, serviceState, toneOf, worstFirst } from '../model/health';
 import { domainOf, fullName, preferredNodes, servicesOf, shortName } from '../model/tree';
 import { activeRoot, draft } from '../state/draft';
 import { live } from '../state/live';
@@ -143,14 +143,14 @@ const forbiddenSeat = (why = '') => (
   </div>
 );
 
-function takenSeat(service: Service, state: string, note = '', kind = 'here') {
+function takenSeat(service: Service, state: string, note = '', kind = 'here', tone = toneOf(state)) {
   return (
     <button
-      class={`seat ${kind} ${toneOf(state)}`}
+      class={`seat ${kind} ${tone}`}
       aria-haspopup="dialog"
       onClick={() => showMenu(shortName(service.name), <ServiceActions service={service} />)}
     >
-      <State word={state === 'unknown' ? t('may still be running') : state} tone={toneOf(state)} />
+      <State word={state === 'unknown' ? t('may still be running') : state} tone={tone} />
       {note && <small>{note}</small>}
     </button>
   );
@@ -165,6 +165,7 @@ function instanceSeat(service: Service, instance?: Instance) {
     state,
     note || (score && t('score {0}', score)),
     /replica|stopped/.test(state) ? 'may' : 'here',
+    instanceTone(instance),
   );
 }
 

@@ -92,7 +92,15 @@ function Notices({ all }: { all: Problem[] }) {
           <li>
             <a href={link(...one.page)}>{one.title}</a>
             {one.cause && <p class="help">{one.cause}</p>}
-            <p class="help">{one.remedy}</p>
+            <p class="help">
+              {one.acceptedUntilMs ? (
+                <>
+                  {t('Accepted until {0}:', formatTime(one.acceptedUntilMs))} <code>{one.acceptedReason}</code>
+                </>
+              ) : (
+                one.remedy
+              )}
+            </p>
           </li>
         ))}
       </ul>
@@ -125,12 +133,12 @@ function ActiveVersion({ status }: { status: Status }) {
 
 export const Explained = ({ cause, remedy, sinceMs, seenBy }: Problem) => (
   <>
+    <p>{remedy}</p>
     {cause && (
       <p class="cause">
         <code>{cause}</code>
       </p>
     )}
-    <p>{remedy}</p>
     <p class="help">
       <Age ms={sinceMs} /> {seenBy && `· ${t('Seen from')} ${seenBy}`}
     </p>

@@ -3,8 +3,8 @@ import { AddService } from '../forms/add';
 import { ElementBox } from '../forms/element';
 import { resourceForm } from '../forms/schema';
 import { ElementTree } from '../forms/tree';
-import { formatTime, t } from '../i18n';
-import { serviceState } from '../model/health';
+import { formatBytes, formatTime, t } from '../i18n';
+import { instanceTone, serviceState } from '../model/health';
 import { branchesOf, type NestingRule } from '../model/moves';
 import { pathOfUse, runOrder } from '../model/resources';
 import {
@@ -13,6 +13,7 @@ import {
   descendants,
   domainOf,
   fullName,
+  namedBy,
   nameOf,
   preferredNodes,
   servicesOf,
@@ -146,9 +147,10 @@ function ServiceDetail({ element }: { element: Tree }) {
           <Facts rows={why.resources.map((one) => [one.path, <State word={one.state} />])} />
         </Section>
       )}
+      <Instances service={fullName(element)} />
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}
-      {why && <Reasons why={why} />}
+      {why && <Reasons why={why} service={fullName(element)} />}
       {service && <ServiceHistory name={service.name} />}
       {domain && (
         <Section title={t('Failover domain')}>
@@ -199,9 +201,33 @@ export const ServiceLinks = ({ elements }: { elements: Tree[] }) => (
   </div>
 );
 
+function Instances({ service }: { service: string }) {
+  const instances = live.value?.status.instances.filter((one) => one.service === service) ?? [];
+  return instances.length ? (
+    <Section title={t('Instances')}>
+      <Table
+        heads={[t('Node'), t('State'), t('Can take over'), t('Score'), t('Lag'), t('Note')]}
+        items={instances}
+        row={(one) => [
+          one.node,
+          <State word={one.state} tone={instanceTone(one)} />,
+          one.role === 'replica' && t(one.canTakeOver ? 'yes' : 'no'),
+          one.score,
+          one.lagBytes >= 0 && formatBytes(one.lagBytes),
+          one.note && <code>{one.note}</code>,
+        ]}
+      />
+    </Section>
+  ) : null;
+}
+
 function Dependencies({ element }: { element: Tree }) {
   const needs = (one: Tree, other: Tree) =>
     dependenciesOf(one)
+      .map(shortName)
+      .includes(shortName(fullName(other)));
+  const names = (rule: string, one: Tree, other: Tree) =>
+    namedBy(one, rule)
       .map(shortName)
       .includes(shortName(fullName(other)));
   const links = (test: (one: Tree) => boolean) => {
@@ -213,15 +239,20 @@ function Dependencies({ element }: { element: Tree }) {
       rows={[
         [t('Depends on'), links((one) => needs(element, one))],
         [t('Needed by'), links((one) => needs(one, element))],
+        [t('Runs with'), links((one) => names('with', element, one))],
+        [t('Followed by'), links((one) => names('with', one, element))],
+        [t('Kept apart from'), links((one) => names('apart', element, one) || names('apart', one, element))],
       ]}
     />
   );
 }
 
-function Reasons({ why }: { why: Explanation }) {
+function Reasons({ why, service }: { why: Explanation; service: string }) {
+  const isUnfit = (node: string) =>
+    live.value?.status.instances.some((one) => one.service === service && one.node === node && instanceTone(one));
   return (
     <>
-      {why.waitsFor && <Note tone="warn">{why.waitsFor}</Note>}
+      {why.waitsFor && <Note tone="warn">{t('It waits for:')} <code>{why.waitsFor}</code></Note>}
       <div class="halves">
         <Section title={t('Where it can run')}>
           <Table
@@ -230,10 +261,13 @@ function Reasons({ why }: { why: Explanation }) {
             row={(node) => [
               node.name,
               <>
-                <State
-                  word={node.score === 'illegal' ? t('not allowed') : t('possible')}
-                  tone={node.score === 'illegal' ? 'off' : 'ok'}
-                />{' '}
+                {node.score === 'illegal' ? (
+                  <State word={t('not allowed')} tone="off" />
+                ) : isUnfit(node.name) ? (
+                  <State word={t('cannot take over')} tone="warn" />
+                ) : (
+                  <State word={t('possible')} tone="ok" />
+                )}{' '}
                 <span class="muted">({node.why})</span>
               </>,
             ]}

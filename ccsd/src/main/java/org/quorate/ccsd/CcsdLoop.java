@@ -117,10 +117,11 @@ final class CcsdLoop implements Closeable {
         this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
                 List.of(new LinkRemoval(paths)));
-        this.status = new StatusQueries(paths, name, () -> active.document(), programs::state, peers::call);
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);
+        this.status = new StatusQueries(paths, name, () -> active.document(), programs::state,
+                StatusQueries.Peers.of(peers), keyWatch::problem);
     }
 
     CcsdLoop start() {

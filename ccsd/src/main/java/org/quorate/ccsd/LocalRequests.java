@@ -19,8 +19,13 @@ import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.NodeConfig;
+import org.quorate.health.Withheld;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
@@ -77,15 +82,33 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.VersionQuery(var which) -> version(session, id, which);
             case CcsRequest.ChangeKey() -> changeKey(session, id);
             case CcsRequest.OutlineQuery() -> session.reply(id, loop.status().outline());
-            case CcsRequest.ReadinessQuery(long limit) -> session.reply(id, readiness(session.caller(), limit));
+            case CcsRequest.ReadinessQuery(long limit) -> session.reply(id, new CcsReply.Readiness(
+                    probes(session.caller(), limit).stream().map(MemberProbes::readiness).toList()));
         }
     }
 
-    private CcsReply.Readiness readiness(Session.Caller caller, long limitMillis) {
-        var members = loop.view().epoch().members().stream().filter(member -> member.isIn("ccs"))
+    @Override
+    public void receivedInternal(Session<CcsReply, CcsEvent> session, long id, InternalRequest request) {
+        if (request instanceof InternalRequest.ProbesQuery(long limit)) {
+            session.replyInternal(id, new InternalReply.Probes(probes(session.caller(), limit).stream()
+                    .map(one -> session.caller().root() ? one : one.with(Withheld.from(one.readiness()))).toList()));
+        } else if (!(request instanceof InternalRequest.TestFencing)) {
+            session.refuse(id, InternalProtocol.UNKNOWN);
+        } else if (session.caller().root()) {
+            session.replyInternal(id, loop.status().testFencing(members()));
+        } else {
+            session.refuse(id, new Refused("EPERM", "only root may test the fence devices"));
+        }
+    }
+
+    private List<MemberProbes> probes(Session.Caller caller, long limitMillis) {
+        return caller.root() ? loop.status().probes(members(), limitMillis)
+                : loop.status().sharedProbes(members(), limitMillis);
+    }
+
+    private List<String> members() {
+        return loop.view().epoch().members().stream().filter(member -> member.isIn("ccs"))
                 .map(member -> member.name().name()).toList();
-        return caller.root() ? loop.status().readiness(members, limitMillis)
-                : loop.status().sharedReadiness(members, limitMillis);
     }
 
     private void changeKey(Session<CcsReply, CcsEvent> session, long id) {

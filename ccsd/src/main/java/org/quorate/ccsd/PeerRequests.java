@@ -11,6 +11,8 @@ import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 
@@ -38,6 +40,17 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             case CcsPeerRequest.StateQuery query -> session.reply(id, loop.status().answer(query));
             case CcsPeerRequest.Offer offer -> offer(session, id, offer);
             case CcsPeerRequest.ChangeKey change -> changeKey(session, id, change);
+        }
+    }
+
+    @Override
+    public void receivedInternal(Session<CcsPeerReply, CcsEvent> session, long id, InternalRequest request) {
+        if (request instanceof InternalRequest.OwnProbesQuery(long limit)) {
+            session.replyInternal(id, loop.status().ownProbes(limit));
+        } else if (!(request instanceof InternalRequest.TestFencing)) {
+            session.refuse(id, InternalProtocol.UNKNOWN);
+        } else if (!refusedAsUnknown(session, id)) {
+            session.replyInternal(id, loop.status().testOwnFencing());
         }
     }
 

@@ -3,6 +3,7 @@ package org.quorate.ccsd;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.health.Withheld;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** The part of ccsd's protocol that is open to all local users. */
@@ -10,6 +11,12 @@ final class StatusAccess implements ReadOnlyServer.Access<CcsRequest, CcsReply> 
     @Override
     public boolean allows(CcsRequest request) {
         return request instanceof CcsRequest.OutlineQuery || request instanceof CcsRequest.ReadinessQuery;
+    }
+
+    /** Its handler withholds the agents' words itself. */
+    @Override
+    public boolean allowsInternal(InternalRequest request) {
+        return request instanceof InternalRequest.ProbesQuery;
     }
 
     @Override

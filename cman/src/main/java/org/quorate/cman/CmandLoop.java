@@ -130,10 +130,8 @@ final class CmandLoop implements Closeable {
     }
 
     private InternalReply answer(InternalRequest request) {
-        return switch (request) {
-            case InternalRequest.ExclusionsQuery() -> new InternalReply.Exclusions(core.exclusions());
-            case InternalRequest.Order _ -> throw new AssertionError("an order for rgmanager was not refused");
-        };
+        return request instanceof InternalRequest.WatchdogQuery ? new InternalReply.Watchdog(core.watchdogProblem())
+                : new InternalReply.Exclusions(core.exclusions());
     }
 
     private List<MembershipEffect> decide(MembershipEvent event, Moment now) {
@@ -295,12 +293,11 @@ final class CmandLoop implements Closeable {
 
             @Override
             public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request) {
-                if (request instanceof InternalRequest.Order) {
-                    session.refuse(id, InternalProtocol.UNKNOWN);
-                } else if (session.caller().root() || new StatusAccess().allowsInternal(request)) {
+                // All of cmand's internal requests are queries that any user may send.
+                if (new StatusAccess().allowsInternal(request)) {
                     loop.tell(new Input.AskedInternal(session, id, request));
                 } else {
-                    session.refuse(id, DENIED);
+                    session.refuse(id, InternalProtocol.UNKNOWN);
                 }
             }
 

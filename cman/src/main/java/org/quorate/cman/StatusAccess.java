@@ -14,7 +14,7 @@ final class StatusAccess implements ReadOnlyServer.Access<CmanRequest, CmanReply
 
     @Override
     public boolean allowsInternal(InternalRequest request) {
-        return request instanceof InternalRequest.ExclusionsQuery;
+        return request instanceof InternalRequest.ExclusionsQuery || request instanceof InternalRequest.WatchdogQuery;
     }
 
     @Override

@@ -1,28 +1,33 @@
 package org.quorate.agents;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.ccs.NodeReadiness.Finding;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.Obstacle;
 
 /**
  * The result of comparing this machine's files with cluster.conf.
  *
- * @param lacks   what the services miss that may run here
- * @param atBoot  the files by which a part of any service starts at boot
- * @param fencing the devices of other nodes whose agents are missing
+ * @param lacks     what the services miss that may run here
+ * @param atBoot    the files by which a part of any service starts at boot
+ * @param fencing   the devices of other nodes whose agents are missing
+ * @param obstacles what else would fail in the start of a service that may run here
  */
-public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceReply.FailedCheck> fencing) {
+public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceReply.FailedCheck> fencing,
+        List<Obstacle> obstacles) {
     /** Nothing was found. */
-    public static final Inspection NONE = new Inspection(List.of(), List.of(), List.of());
+    public static final Inspection NONE = new Inspection(List.of(), List.of(), List.of(), List.of());
 
     /** Looks at the files, and so hangs with a file system that has one of them. */
     public static Inspection of(ClusterConfig config, String node, Paths paths, MissingPrograms programs)
@@ -33,6 +38,11 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
         var known = new HashMap<String, Boolean>();
         var lacks = new ArrayList<Finding>();
         var atBoot = new ArrayList<Finding>();
+        var obstacles = new ArrayList<Obstacle>();
+        var networks = Networks.read();
+        // On the agents' PATH.
+        boolean hasIp = Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin", paths.at("usr/sbin").toString())
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "ip")));
         var index = new RmIndex(config.root().child("rm").orElse(config.root()));
         for (var service : ServiceSettings.allOf(config.root()).values()) {
             var parts = index.parts(service.use());
@@ -45,10 +55,14 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
                     ClusterMounts.pointOf(part).filter(point -> mounts.isBlocked(point, mounted))
                             .ifPresent(point -> missing.add("directory " + point));
                 }
+                if (!hasIp && parts.stream().anyMatch(part -> part.name().equals("ip"))) {
+                    missing.add("program ip");
+                }
                 missing.forEach(what -> lacks.add(new Finding(service.name(), what)));
+                obstacles.addAll(MissingPrograms.obstacles(service.name(), parts, mounts, networks));
             }
         }
-        return new Inspection(lacks, atBoot, withoutAgents(config, node, programs));
+        return new Inspection(lacks, atBoot, withoutAgents(config, node, programs), obstacles);
     }
 
     private static List<FenceReply.FailedCheck> withoutAgents(ClusterConfig config, String self,

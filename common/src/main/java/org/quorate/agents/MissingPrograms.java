@@ -17,6 +17,7 @@ import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.Obstacle;
 
 /**
  * Programs that a cluster.conf needs and this machine lacks: resource agents, fence agents, the files of scripts, and
@@ -100,11 +101,10 @@ public final class MissingPrograms {
     Map<String, String> ofService(List<Element> parts, ClusterMounts mounts, Map<String, Boolean> known) {
         Map<String, String> missing = new LinkedHashMap<>();
         parts.forEach(part -> agent(part, known, missing));
-        var others = parts.stream().map(Element::name).filter(type -> !BRING_NOTHING.contains(type)).toList();
+        var others = bringing(parts);
         for (Element part : parts) {
             Optional<Path> file = switch (part.name()) {
-                case "script" -> part.attribute("file").filter(_ -> BRING_DEVICES.containsAll(others))
-                        .flatMap(ClusterMounts::absolute).filter(path -> !mounts.cover(path));
+                case "script" -> scriptFile(part, mounts).filter(_ -> BRING_DEVICES.containsAll(others));
                 case "fs", "clusterfs" -> part.attribute("device").filter(_ -> others.isEmpty())
                         .flatMap(MissingPrograms::deviceFile);
                 default -> Optional.empty();
@@ -115,6 +115,44 @@ public final class MissingPrograms {
                     .ifPresent(path -> unixVersion(path.toString(), part, missing));
         }
         return missing;
+    }
+
+    /** What would fail in a service's start, although its files are there. */
+    static List<Obstacle> obstacles(String service, List<Element> parts, ClusterMounts mounts, Networks networks) {
+        if (!BRING_DEVICES.containsAll(bringing(parts))) {
+            return List.of();
+        }
+        // A script may set up the interface for the resources inside it.
+        boolean scriptFirst = parts.getFirst().children().stream().anyMatch(MissingPrograms::hasAddressInScript);
+        var obstacles = new ArrayList<Obstacle>();
+        for (Element part : parts) {
+            if (part.name().equals("script")) {
+                scriptFile(part, mounts).flatMap(ScriptProbe::obstacle)
+                        .ifPresent(why -> obstacles.add(new Obstacle(Obstacle.Kind.SCRIPT, service, why)));
+            } else if (part.name().equals("ip") && !scriptFirst) {
+                networks.obstacle(part)
+                        .ifPresent(why -> obstacles.add(new Obstacle(Obstacle.Kind.NETWORK, service, why)));
+            }
+        }
+        return obstacles;
+    }
+
+    private static boolean hasAddressInScript(Element use) {
+        return use.children().stream().anyMatch(use.name().equals("script") ? MissingPrograms::hasAddress
+                : MissingPrograms::hasAddressInScript);
+    }
+
+    private static boolean hasAddress(Element use) {
+        return use.name().equals("ip") || use.children().stream().anyMatch(MissingPrograms::hasAddress);
+    }
+
+    /** The types among the parts that may bring files or devices to the node. */
+    private static List<String> bringing(List<Element> parts) {
+        return parts.stream().map(Element::name).filter(type -> !BRING_NOTHING.contains(type)).toList();
+    }
+
+    private static Optional<Path> scriptFile(Element script, ClusterMounts mounts) {
+        return script.attribute("file").flatMap(ClusterMounts::absolute).filter(path -> !mounts.cover(path));
     }
 
     /** A label or UUID can only be found without reading the disks if udev keeps links for them. */

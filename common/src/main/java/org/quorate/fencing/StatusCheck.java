@@ -1,11 +1,14 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 
@@ -21,6 +24,8 @@ public final class StatusCheck {
     static final Duration LIMIT = Duration.ofSeconds(60);
     /** Fencing logs in twice, for the status and for the action, and the action takes as long again. */
     public static final int QUERIES_PER_FENCING = 3;
+    private static final Pattern PYTHON = Pattern.compile("#!.*python");
+    private static final int FIRST_LINE_BYTES = 256;
 
     private final AgentCatalogue catalogue;
     private final String node;
@@ -89,10 +94,21 @@ public final class StatusCheck {
         }
         try {
             var metadata = catalogue.read(program.get());
+            if (!metadata.isKnown() && isPython(program.get())) {
+                return failed(device, State.UNKNOWN, "prints no metadata, so a module may be missing; run it with"
+                        + " -o metadata");
+            }
             return metadata.knowsStatus() ? ask(device, program.get(), metadata)
                     : failed(device, State.UNASKED, "does not list the action status in its metadata");
         } catch (IOException unanswered) {
             return failed(device, State.UNKNOWN, unanswered.getMessage());
+        }
+    }
+
+    /** Scripts from RHCS's days may have no metadata, but every agent on the Python library of fence-agents has. */
+    private static boolean isPython(Path program) throws IOException {
+        try (var in = Files.newInputStream(program)) {
+            return PYTHON.matcher(new String(in.readNBytes(FIRST_LINE_BYTES), StandardCharsets.ISO_8859_1)).lookingAt();
         }
     }
 

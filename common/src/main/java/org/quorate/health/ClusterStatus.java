@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * The cluster as the daemons of one node see it.
@@ -39,8 +40,34 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
     public record Service(String name, String state, String owner, String lastOwner, int restarts, long sinceMs,
             boolean frozen, boolean partial) {}
 
-    /** The instance of a service on a node, in the words of clustat. */
-    public record Instance(String service, String node, String state, String score, String note) {}
+    /**
+     * The instance of a service on a node, in the words of clustat.
+     *
+     * @param role        {@code primary} or {@code replica}; empty unless it runs in a service with a primary
+     * @param canTakeOver whether it is a replica that could be promoted now
+     * @param lagBytes    how far a replica is behind the primary; -1 if that is not known
+     */
+    public record Instance(String service, String node, String state, String score, String note, String role,
+            boolean canTakeOver, long lagBytes) {
+        /** Release 0.3.0 tells only the state and the score. */
+        public Instance {
+            if (role == null) {
+                role = List.of("primary", "replica").contains(state) ? state : "";
+                canTakeOver = role.equals("replica") && !score.isEmpty() && Long.parseLong(score) >= 0;
+                lagBytes = ServiceFacts.NO_LAG;
+            }
+        }
+
+        /** One of which no more is known. */
+        public Instance(String service, String node, String state, String score, String note) {
+            this(service, node, state, score, note, null, false, 0);
+        }
+
+        Instance with(ServiceFacts.Replica replica) {
+            return !role.equals("replica") ? this
+                    : new Instance(service, node, state, score, note, role, replica.canTakeOver(), replica.lagBytes());
+        }
+    }
 
     /** Whether this node is a member. */
     public boolean member() {

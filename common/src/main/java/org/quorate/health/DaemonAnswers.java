@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -17,20 +18,23 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * The replies of one member's daemons, and its cluster.conf.
  *
  * @param explanations of the services for which {@link #needsExplanation} holds
  * @param hung         the daemons that accept connections and do not answer
- * @param readiness    of the members, as ccsd has collected it
+ * @param probes       of the members, as ccsd has collected them
  * @param added        the new services that rgmanager is about to place
  */
 public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, InternalReply.Exclusions exclusions,
         Resources resources, List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
-        Optional<ClusterConfig> config, List<NodeReadiness> readiness, List<ServiceName> added) {
+        Optional<ClusterConfig> config, List<MemberProbes> probes, List<ServiceName> added, ServiceFacts facts) {
     /** How long a failure from which a service has recovered stays a warning. */
     static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -42,9 +46,14 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 new RgReply.Managers(List.of(), 0), false, new RgReply.Instances(List.of()));
     }
 
-    /** Whether the judgement of a service depends on rgmanager's decisions about it. */
-    public static boolean needsExplanation(ServiceRecord service, long nowMs) {
-        return service.is(ServiceState.STOPPED, ServiceState.FAILED, ServiceState.DISABLED) || service.partial()
+    /** Whether a service has a problem whose cause is in rgmanager's decisions about it. */
+    public static boolean needsExplanation(ServiceRecord service) {
+        return service.is(ServiceState.STOPPED, ServiceState.FAILED) || service.partial();
+    }
+
+    /** Whether a service may have a past failure, which an rgmanager of release 0.3.0 only explains. */
+    public static boolean mayHaveFailed(ServiceRecord service, long nowMs) {
+        return service.is(ServiceState.DISABLED)
                 || service.is(ServiceState.STARTED) && isRecent(service.transition(), nowMs);
     }
 
@@ -61,32 +70,53 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var services = resources.services().services().stream().map(one -> new ClusterStatus.Service(one.name().text(),
                 one.state().text(), names.getOrDefault(one.owner(), ""), names.getOrDefault(one.lastOwner(), ""),
                 one.restarts(), one.transition() * 1000, one.frozen(), one.partial())).toList();
-        var instances = resources.instances().instances().stream().map(one -> new ClusterStatus.Instance(
-                one.service().text(), names.getOrDefault(one.node(), ""), one.state(), one.score(),
-                scrub.apply(one.note()))).toList();
+        var instances = instances(names, scrub);
         var quorum = new ClusterStatus.Quorum(epoch.number(), epoch.quorate(), epoch.votes(), epoch.quorum(),
                 cman.expectedVotes(), cman.deviceVotes());
         var findings = new Findings(this, nowMs);
         var causes = findings.causes();
         causes.replaceAll((_, cause) -> scrub.apply(cause));
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
-        var members = new MemberFindings(reports(), epoch.names(), known);
-        var found = Stream.of(findings.all(), members.all(),
+        var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
+        var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(),
                         config.stream().flatMap(file -> new Readiness(file, all, known, members).all()))
-                .flatMap(some -> some).map(problem -> problem.because(scrub.apply(problem.cause()))
+                .flatMap(some -> some)
+                .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))
+                .map(problem -> problem.because(scrub.apply(problem.cause()))
                         .seenBy(problem.seenBy().isEmpty() ? cman.nodeName() : problem.seenBy())).distinct().toList();
         return new ClusterStatus(cman.clusterName(), cman.nodeName(), cman.configVersion(), quorum, all,
                 resources.services().ready(), resources.locked(), services, instances,
-                new Evidence(List.of(), causes, found));
+                new Evidence(List.of(), causes, found, facts.waits(),
+                        config.map(file -> AcceptedWarning.inForce(file.root(), nowMs)).orElse(List.of()),
+                        fenceTestedMs()));
+    }
+
+    private List<ClusterStatus.Instance> instances(Map<Integer, String> names, UnaryOperator<String> scrub) {
+        var replicas = new HashMap<List<Object>, ServiceFacts.Replica>();
+        facts.replicas().forEach(one -> replicas.put(List.of(one.service(), one.node()), one));
+        return resources.instances().instances().stream().map(one -> {
+            var instance = new ClusterStatus.Instance(one.service().text(), names.getOrDefault(one.node(), ""),
+                    one.state(), one.score(), scrub.apply(one.note()));
+            var replica = replicas.get(List.of(one.service(), one.node()));
+            return replica == null ? instance : instance.with(replica);
+        }).toList();
+    }
+
+    private long fenceTestedMs() {
+        long oldest = ofMembers().stream().mapToLong(MemberProbes::fenceTestedMillis).min().orElse(0);
+        return oldest == MemberProbes.NO_DEVICES ? Evidence.NO_DEVICES : oldest;
+    }
+
+    private List<MemberProbes> ofMembers() {
+        var members = cman.present().names();
+        return probes.stream().filter(one -> members.contains(new NodeName(one.node()))).toList();
     }
 
     /** What this node's daemons have just said, then what ccsd has collected from those that are still members. */
     List<NodeReadiness> reports() {
         var own = new NodeReadiness(cman.nodeName(), "", "", "", List.of(), List.of(), fencing,
                 resources.managers().overdue(), hung);
-        var members = cman.present().names();
-        return Stream.concat(Stream.of(own),
-                readiness.stream().filter(one -> members.contains(new NodeName(one.node())))).toList();
+        return Stream.concat(Stream.of(own), ofMembers().stream().map(MemberProbes::readiness)).toList();
     }
 
     private ClusterStatus.Node describe(CmanReply.Node node) {

@@ -2,6 +2,9 @@ package org.quorate.health;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.quorate.config.AcceptedWarning;
+import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * The part of a node's status that only serves the judgement.
@@ -9,10 +12,31 @@ import java.util.Map;
  * @param configured the nodes of its cluster.conf, while it is not a member
  * @param causes     the daemons' words, by service or node; those about quorum are under the empty name
  * @param findings   the problems that cannot be read off the states of nodes and services
+ * @param waits      why stopped services do not start
+ * @param accepted   the accepted warnings whose end has not come
+ * @param fenceTestedMs wall-clock time of the oldest of the members' latest tests of fence devices; 0 if one is
+ *                   untested, and -1 if there are none
  */
-public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings) {
+public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings,
+        List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs) {
+    /** The time of the tests in a cluster without fence devices. */
+    public static final long NO_DEVICES = -1;
     /** What a ricci of release 0.2.0 tells. */
     public static final Evidence NONE = new Evidence(List.of(), Map.of(), List.of());
+
+    /** A ricci of release 0.3.0 sends only the first three. */
+    public Evidence {
+        waits = waits == null ? List.of() : waits;
+        accepted = accepted == null ? List.of() : accepted;
+    }
+
+    Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings) {
+        this(configured, causes, findings, List.of(), List.of(), 0);
+    }
+
+    Optional<ServiceFacts.Wait> waitOf(String service) {
+        return waits.stream().filter(one -> one.service().equals(service)).findFirst();
+    }
 
     String causeOf(String subject) {
         return causes.getOrDefault(subject, "");

@@ -1,14 +1,14 @@
 package org.quorate.health;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Link;
 import org.quorate.api.cman.NodeName;
-import org.quorate.api.rgmanager.Decision;
-import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.wire.internal.Exclusion;
@@ -18,7 +18,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
         return Stream.of(exclusion(), daemons(), links(), quorumDisk(),
                 answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
-                answers.explanations().stream().flatMap(service -> pastFailure(service).stream()))
+                pastFailures())
                 .flatMap(some -> some);
     }
 
@@ -53,31 +53,18 @@ record Findings(DaemonAnswers answers, long nowMs) {
                 .map(_ -> ProblemKind.DISK_WITHOUT_VOTES.ofCluster().because(answers.cman().warning()));
     }
 
-    /** A record does not say who disabled a service, or that it has failed before; the decisions do. */
-    private Optional<HealthProblem> pastFailure(Explanation service) {
-        var record = service.record();
-        String name = record.name().text();
-        var decisions = service.decisions().reversed();
-        if (record.is(ServiceState.DISABLED)) {
-            return givenUp(decisions).map(one -> ProblemKind.SERVICE_GIVEN_UP.ofService(name).because(one.why())
-                    .since(one.when() * 1000));
-        }
-        return decisions.stream().takeWhile(one -> !DecisionKind.UNFREEZE.includes(one)
-                        && !DecisionKind.RESET.includes(one))
-                .filter(DecisionKind.RECOVERY::includes).findFirst()
-                .filter(one -> record.is(ServiceState.STARTED) && DaemonAnswers.isRecent(one.when(), nowMs))
-                .map(one -> ProblemKind.SERVICE_RECOVERED.ofService(name).because(one.line()).since(one.when() * 1000));
-    }
-
-    /** The decision with the cause, unless a person disabled it. Central processing does not name the policy. */
-    private static Optional<Decision> givenUp(List<Decision> newestFirst) {
-        var since = newestFirst.stream().takeWhile(one -> !DecisionKind.START.includes(one)).toList();
-        if (since.stream().anyMatch(DecisionKind.DISABLED_BY_PERSON::includes)) {
-            return Optional.empty();
-        }
-        return since.stream()
-                .filter(one -> DecisionKind.RECOVERY.includes(one) || DecisionKind.DISABLED_BY_POLICY.includes(one))
-                .findFirst();
+    private Stream<HealthProblem> pastFailures() {
+        var states = answers.resources().services().services().stream()
+                .collect(Collectors.toMap(ServiceRecord::name, ServiceRecord::state));
+        var unrecovered = answers.resources().instances().instances().stream()
+                .filter(one -> one.state().equals("failed")).map(Instance::service).collect(Collectors.toSet());
+        return answers.facts().failures().stream()
+                .filter(one -> states.get(one.service()) == (one.givenUp() ? ServiceState.DISABLED
+                        : ServiceState.STARTED))
+                .filter(one -> one.givenUp()
+                        || DaemonAnswers.isRecent(one.when(), nowMs) && !unrecovered.contains(one.service()))
+                .map(one -> (one.givenUp() ? ProblemKind.SERVICE_GIVEN_UP : ProblemKind.SERVICE_RECOVERED)
+                        .ofService(one.service().text()).because(one.cause()).since(one.when() * 1000));
     }
 
     /** As {@link Evidence#causes}. */

@@ -4,19 +4,30 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * The judgement of a cluster.
  *
- * @param problems worst first
+ * @param problems worst first, and causes before their consequences
  */
 public record Health(List<HealthProblem> problems) {
     /** Judges a cluster. */
     public static Health of(Survey survey) {
+        return ranked(found(survey).map(problem -> problem.unless(survey.best().evidence().accepted())));
+    }
+
+    /** The same after a test of the fence devices that these members have not made, each with its reason. */
+    public Health untested(Map<String, String> why) {
+        return ranked(Stream.concat(problems.stream(), new TreeMap<>(why).entrySet().stream()
+                .map(one -> ProblemKind.FENCING_UNTESTED.ofNode(one.getKey()).because(one.getValue()))));
+    }
+
+    private static Health ranked(Stream<HealthProblem> found) {
         var problems = new LinkedHashMap<List<Object>, HealthProblem>();
-        found(survey).sorted(Comparator.comparing(HealthProblem::weight)
+        found.sorted(Comparator.comparing(HealthProblem::weight).thenComparing(Remedy::isConsequence)
                         .thenComparingInt(problem -> ProblemKind.rank(problem.kind())))
                 .forEachOrdered(problem -> problems.putIfAbsent(problem.identity(), problem));
         return new Health(List.copyOf(problems.values()));

@@ -1,6 +1,8 @@
 package org.quorate.health;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.config.AcceptedWarning;
 
 /**
  * One thing that is wrong. Kind and severity are text, so that luci can show those of a newer ricci.
@@ -11,19 +13,61 @@ import java.util.List;
  * @param cause   in the words of the daemon that knows; may be empty
  * @param sinceMs wall-clock time; 0 if it is not known
  * @param seenBy  the node that saw it; empty for the console
+ * @param advice  the key of the remedy, for translations: the kind, or a {@link Remedy#text}
+ * @param related further names in the remedy, which are numbered after the others
+ * @param acceptedUntilMs the end of its acceptance, which has made a notice of a warning; else 0
+ * @param acceptedReason  the administrator's reason for that
  */
 public record HealthProblem(String kind, String severity, String subject, List<String> names, String title,
-        String cause, String remedy, long sinceMs, String seenBy) {
+        String cause, String remedy, long sinceMs, String seenBy, String advice, List<String> related,
+        long acceptedUntilMs, String acceptedReason) {
+    /** A ricci of release 0.3.0 sends none of the last four. */
+    public HealthProblem {
+        advice = advice == null ? kind : advice;
+        related = related == null ? List.of() : related;
+        acceptedReason = acceptedReason == null ? "" : acceptedReason;
+    }
+
+    /** One with the usual remedy of its kind, that is not accepted. */
+    public HealthProblem(String kind, String severity, String subject, List<String> names, String title, String cause,
+            String remedy, long sinceMs, String seenBy) {
+        this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "");
+    }
+
     HealthProblem because(String why) {
-        return new HealthProblem(kind, severity, subject, names, title, why, remedy, sinceMs, seenBy);
+        return observed(why, sinceMs, seenBy);
     }
 
     HealthProblem since(long ms) {
-        return new HealthProblem(kind, severity, subject, names, title, cause, remedy, ms, seenBy);
+        return observed(cause, ms, seenBy);
     }
 
     HealthProblem seenBy(String node) {
-        return new HealthProblem(kind, severity, subject, names, title, cause, remedy, sinceMs, node);
+        return observed(cause, sinceMs, node);
+    }
+
+    private HealthProblem observed(String why, long ms, String node) {
+        return new HealthProblem(kind, severity, subject, names, title, why, remedy, ms, node, advice, related,
+                acceptedUntilMs, acceptedReason);
+    }
+
+    /** The same with the remedy that fits the cluster's state. */
+    HealthProblem advised(Remedy better, String... more) {
+        String text = better.filled(Stream.concat(names.stream(), Stream.of(more)).toList());
+        return new HealthProblem(kind, severity, subject, names, title, cause, text, sinceMs, seenBy, better.text(),
+                List.of(more), acceptedUntilMs, acceptedReason);
+    }
+
+    /** A notice if it is one of these warnings; else the same. */
+    HealthProblem unless(List<AcceptedWarning> accepted) {
+        return accepted.stream().filter(one -> weight() == Severity.WARNING && one.covers(kind, names)).findFirst()
+                .map(one -> new HealthProblem(kind, Severity.NOTICE.text(), subject, names, title, cause, remedy,
+                        sinceMs, seenBy, advice, related, one.untilMs(), one.reason())).orElse(this);
+    }
+
+    /** Whether it is a warning that an administrator has accepted. */
+    public boolean accepted() {
+        return acceptedUntilMs > 0;
     }
 
     /** Equal for the same problem at another time or from another node. */

@@ -12,12 +12,24 @@ import java.util.stream.Stream;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.wire.internal.MemberProbes;
 
 /** The problems that members report of themselves. A member may have several reports, each with a part. */
-record MemberFindings(List<NodeReadiness> reports, List<NodeName> members, List<ClusterStatus.Service> services) {
+record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
+        List<ClusterStatus.Service> services) {
     Stream<HealthProblem> all() {
-        return Stream.concat(Stream.concat(unchecked(), releases()), reports.stream()
-                .flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))));
+        return Stream.of(unchecked(), releases(), probes.stream().flatMap(this::obstacles), reports.stream()
+                .flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))))
+                .flatMap(some -> some);
+    }
+
+    private Stream<HealthProblem> obstacles(MemberProbes member) {
+        var enabled = services.stream().filter(one -> !one.state().equals("disabled")).map(ClusterStatus.Service::name)
+                .collect(Collectors.toSet());
+        return member.obstacles().stream().filter(one -> one.service().isEmpty() || enabled.contains(one.service()))
+                .map(one -> (one.service().isEmpty() ? ProblemKind.of(one.kind()).ofNode(member.node())
+                        : ProblemKind.of(one.kind()).ofService(one.service(), member.node()))
+                        .because(one.why()).seenBy(member.node()));
     }
 
     /** The nodes that lack something, by service. */
@@ -25,6 +37,8 @@ record MemberFindings(List<NodeReadiness> reports, List<NodeName> members, List<
         var nodes = new HashMap<String, Set<String>>();
         reports.forEach(report -> report.lacks()
                 .forEach(one -> nodes.computeIfAbsent(one.service(), _ -> new HashSet<>()).add(report.node())));
+        probes.forEach(member -> member.obstacles()
+                .forEach(one -> nodes.computeIfAbsent(one.service(), _ -> new HashSet<>()).add(member.node())));
         return nodes;
     }
 

@@ -64,7 +64,10 @@ record MembershipProblems(Survey survey) {
         if (view.nodes().size() == 1) {
             problems.add(ProblemKind.SINGLE_NODE.ofCluster().seenBy(view.node()));
         } else if (!needed.isEmpty()) {
-            problems.add(ProblemKind.NO_SPARE_VOTE.ofCluster(String.join(", ", needed)).seenBy(view.node()));
+            var problem = ProblemKind.NO_SPARE_VOTE.ofCluster(String.join(", ", needed)).seenBy(view.node());
+            boolean complete = view.nodes().stream().allMatch(ClusterStatus.Node::member)
+                    && view.quorum().votes() >= view.quorum().expected();
+            problems.add(complete ? problem.advised(Remedy.ADD_VOTE) : problem);
         }
         return problems.stream();
     }

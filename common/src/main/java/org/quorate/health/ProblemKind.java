@@ -6,46 +6,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.Obstacle;
 
 /** The kinds of problems, each with its title and remedy. Among problems of one severity, this is their order. */
 public enum ProblemKind {
     STOPPED(Severity.CRITICAL, "The cluster is stopped",
-            "Make sure that all nodes can reach each other. Then start it under Nodes, or start cman and rgmanager"
-                    + " on each node."),
+            "Make sure that all nodes can reach each other. Then start cman and rgmanager on each node."),
     STARTING(Severity.BUSY, "The cluster is starting", "The nodes are joining."),
     NO_MEMBER(Severity.UNKNOWN, "No member answers",
             "Nothing is known of {0}, where services may be running. Run clustat there."),
     MINORITY(Severity.UNKNOWN, "{0} sees no quorum",
-            "Nothing is known of {1}, where services may be running. Switch nothing off. Run clustat there, and"
+            "Nothing is known of {1}, where services may be running. Switch nothing off, but run clustat there and"
                     + " check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
             "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
+    FENCING_UNTESTED(Severity.UNKNOWN, "{0} has not tested the fence devices",
+            "Remove the cause, then run quorate check --now again."),
     OVERRIDE_RUNS_TWICE(Severity.CRITICAL, "An override has left out {0}, which would run the services twice",
             ProblemKind.KEEP_OFF),
     OVERRIDE_TAKES_OVER(Severity.CRITICAL,
             "An override has left out {0}, which would switch off {1} and go on with older data",
             ProblemKind.KEEP_OFF),
     NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
-            "No service runs without it. Repair the network between the nodes, then start more of them. If one has"
-                    + " gone on alone by an override, they must reach that one first. If nodes are gone for good, see"
-                    + " cman_tool expected."),
+            "Repair the network, then start more nodes; they must reach any node that an override has let go on alone."
+                    + " If nodes are gone for good, see cman_tool expected."),
     NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
-            "Its services start elsewhere once it is known to be off. Do not start them by hand: they could run"
+            "Its services start elsewhere once it is known to be off; started by hand, they could run"
                     + " twice. If fencing keeps failing, cut its power and confirm that it is off."),
     NODE_CUT_OFF(Severity.CRITICAL, "{0} runs, but is cut off from {1}",
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
             "Fencing could report success and leave it running. Correct the plug or machine name."),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
-            "It could not be stopped, and may still be running on {1}. Remove the cause, disable it, then"
-                    + " enable it. If the stop keeps failing, stop it by hand there, then confirm that"
-                    + " (clusvcadm -d {0} --stopped)."),
+            "It may still be running on {1}, where its stop failed: remove the cause, disable it, then enable it. If"
+                    + " the stop keeps failing, stop it by hand there, and confirm that (clusvcadm -d {0} --stopped)."),
     SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
     SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
             "Remove the cause, then enable it. If it is to stay down, disable it."),
     SERVICE_GIVEN_UP(Severity.CRITICAL, "{0} failed, and the cluster disabled it",
             "Remove the cause, then enable it."),
-    NO_PRIMARY(Severity.CRITICAL, "{0} has no primary", "Its page and clustat --why say why no replica is promoted."),
+    NO_PRIMARY(Severity.CRITICAL, "{0} has no primary", "clustat --why {0} says why no replica is promoted."),
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
@@ -57,8 +57,8 @@ public enum ProblemKind {
     UNREACHED(Severity.WARNING, "The console does not reach {0}",
             "What only that node sees is unknown. Start ricci there, or connect it on its page."),
     DISK_WITHOUT_VOTES(Severity.WARNING, "The quorum disk gives no votes",
-            "Fewer nodes may fail than planned. For a new disk, make sure that all nodes can reach each other, and"
-                    + " press Start all under Nodes; otherwise read the log of qdiskd."),
+            "Fewer nodes may fail than planned. Read the log of qdiskd, or start cman again for a new disk, once all"
+                    + " nodes can reach each other."),
     DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
     DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}", "Read its log."),
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
@@ -77,30 +77,29 @@ public enum ProblemKind {
     NO_FENCING(Severity.WARNING, "{0} cannot be fenced",
             "If it fails, its services wait for a person. Add a fence method."),
     FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
-            "Repair the device or its settings, and test it with fence_check. This ends with the next check by"
-                    + " fenced."),
+            "Repair the device, its settings or the network to it. Then test it from all nodes with quorate check"
+                    + " --now."),
     FENCE_SETTINGS(Severity.WARNING, "The fence settings have a mistake",
             "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
             "Remove the cause. clusvcadm -c {0} -m {1} starts it at once."),
     NO_FIT_REPLICA(Severity.WARNING, "No replica of {0} could take over",
-            "It stays down if {1} fails, and the latest data may be only there. Repair a replica; each one's note in"
-                    + " clustat says what it lacks."),
+            "It stays down if {1} fails, and the latest data may be only there. Repair a replica; clustat --why {0}"
+                    + " says what rules each out."),
     REPLICA_UNFIT(Severity.WARNING, "The replica of {0} on {1} could not take over",
             "If it is copying or catching up, this ends by itself. Otherwise check that it reaches the primary, also"
                     + " through the firewall."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
-            "It runs again. Find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
+            "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
                     + " unfreeze the service."),
     SERVICE_FROZEN(Severity.WARNING, "{0} is frozen", "It is not checked or recovered until you unfreeze it."),
     SERVICE_PARTIAL(Severity.WARNING, "A part of {0} has failed", "Remove the cause, then repair it (clusvcadm -c)."),
     VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
             "If this lasts, ccs_tool status says why."),
     NO_SPARE_VOTE(Severity.WARNING, "Quorum depends on {0}",
-            "One more failure there stops all services. Restore the missing votes, or add a node, a quorum disk or an"
-                    + " arbiter. " + ProblemKind.LINK_FIRST),
+            "One more failure there stops all services. Restore the missing votes, but " + ProblemKind.LINK_FIRST),
     NO_SECOND_NODE(Severity.WARNING, "{0} has no second node",
-            "It stays down if {1} fails. Make another node of its failover domain {2} available, or add one. "
+            "It stays down if {1} fails. Make another node of its failover domain {2} available, but "
                     + ProblemKind.LINK_FIRST),
     NO_READY_NODE(Severity.WARNING, "No other node has what {0} needs",
             "It stays down if {1} fails. Install what is missing on {2}."),
@@ -118,18 +117,18 @@ public enum ProblemKind {
             "Activate the change with ccs_tool update, or undo it. ccs_tool status says more."),
     RELEASE_DIFFERS(Severity.WARNING, "The nodes run different releases",
             "Upgrade the older ones, and restart their daemons."),
-    SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, its page and clustat --why say what it waits for."),
+    SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, clustat --why {0} says what it waits for."),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
     SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
-            "If both fail together, services wait for a person. Add a second fence method, or a watchdog."),
+            "If both fail together, services wait for a person. Add a second fence method."),
     SINGLE_LINK(Severity.NOTICE, "The nodes have one link between them",
             "Unless it is bonded, give each node an altname on a second network.");
 
     private static final String KEEP_OFF = "Keep each of those nodes off, also when the power returns, until it can"
-            + " reach {1}. Then boot it afresh. Remove one from cluster.conf only if it can never start the cluster"
-            + " software again. With wait_for_all in cluster.conf, later overrides do not have this risk.";
+            + " reach {1}; then boot it afresh. Remove one from cluster.conf only if it can never start the cluster"
+            + " software again.";
     /** It is said always, since not every observer knows of an override: the nodes that it left out never do. */
-    private static final String LINK_FIRST = "Start an absent node only once it can reach every running node.";
+    private static final String LINK_FIRST = "start an absent node only once it can reach every running node.";
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
 
     private final Severity severity;
@@ -157,6 +156,17 @@ public enum ProblemKind {
         return Stream.of(values()).takeWhile(kind -> !kind.text().equals(text)).toList().size();
     }
 
+    static ProblemKind of(Obstacle.Kind obstacle) {
+        return switch (obstacle) {
+            case STATE_READ_ONLY -> STATE_READ_ONLY;
+            case STATE_FULL -> STATE_FULL;
+            case WATCHDOG -> WATCHDOG_FAILS;
+            case KEY -> KEY_UNUSABLE;
+            case SCRIPT -> SCRIPT_UNUSABLE;
+            case NETWORK -> NO_NETWORK;
+        };
+    }
+
     static ProblemKind of(Exclusion.Harm harm) {
         return switch (harm) {
             case RUN_TWICE -> OVERRIDE_RUNS_TWICE;
@@ -180,7 +190,12 @@ public enum ProblemKind {
 
     /** The service is the first name, as people type it. */
     HealthProblem ofService(String service, String... more) {
-        return of(service, Stream.concat(Stream.of(service.replaceFirst("^service:", "")), Stream.of(more)));
+        return of(service, Stream.concat(Stream.of(typed(service)), Stream.of(more)));
+    }
+
+    /** A service's name as people type it. */
+    static String typed(String service) {
+        return service.startsWith("service:") ? service.substring("service:".length()) : service;
     }
 
     private HealthProblem of(String subject, Stream<String> given) {
@@ -189,7 +204,7 @@ public enum ProblemKind {
                 filled(remedy, names), 0, "");
     }
 
-    private static String filled(String text, List<String> names) {
+    static String filled(String text, List<String> names) {
         return PLACE.matcher(text)
                 .replaceAll(place -> Matcher.quoteReplacement(names.get(Integer.parseInt(place.group(1)))));
     }

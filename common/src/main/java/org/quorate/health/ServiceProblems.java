@@ -27,7 +27,8 @@ record ServiceProblems(Survey survey) {
         if (state.equals("failed")) {
             problem = ProblemKind.SERVICE_FAILED.ofService(name, service.lastOwner());
         } else if (state.equals("stopped") && !isMoving(name) && !isAdded(name)) {
-            problem = (hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN).ofService(name);
+            var kind = hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN;
+            problem = Remedy.forStopped(kind.ofService(name), service, survey.best());
         } else if (service.frozen()) {
             problem = ProblemKind.SERVICE_FROZEN.ofService(name);
         } else if (service.partial()) {

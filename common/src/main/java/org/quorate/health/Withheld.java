@@ -5,6 +5,7 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
+import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * The daemons' replies for users other than root. A text that may quote an agent is left out whole: an agent can print
@@ -37,6 +38,13 @@ public final class Withheld {
                 from(node.fencing()), node.overdue(), node.hung());
     }
 
+    /** Without the causes of failures. */
+    public static ServiceFacts from(ServiceFacts facts) {
+        return new ServiceFacts(facts.replicas(), facts.failures().stream().map(one ->
+                new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
+                facts.waits());
+    }
+
     /** Without its note. */
     public static Instance from(Instance one) {
         return new Instance(one.service(), one.node(), one.state(), one.score(), text(one.note()));
@@ -51,7 +59,6 @@ public final class Withheld {
     }
 
     private static Decision from(Decision one) {
-        return new Decision(one.number(), one.when(), one.node(), one.what(),
-                (DecisionKind.of(one).reason() + " " + text(one.why())).strip(), one.restarts());
+        return new Decision(one.number(), one.when(), one.node(), one.what(), text(one.why()), one.restarts());
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.Obstacle;
 
 class InspectionTest {
     @TempDir
@@ -100,6 +101,22 @@ class InspectionTest {
             """)
     void findsWhatStartsAtBoot(int found, String resources, String files) throws IOException {
         assertThat(inspect(resources, files).atBoot()).hasSize(found);
+    }
+
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            <script file='ROOT/job'/>        | job=#!/bin/sh+-e        |
+            <script file='ROOT/job'/>        | job=#!+ROOT/no+-e       | ROOT/job needs the interpreter ROOT/no
+            <script file='ROOT/job'/>        | job/inside              | ROOT/job is not an executable file
+            <script file='/etc/passwd'/>     | x                       | /etc/passwd is not an executable file
+            <script file='ROOT/shared/job'/> | shared/job/inside       |
+            <ip address='203.0.113.9'/>      | x                       | no interface is in the network of 203.0.113.9
+            <script file='ROOT/job'><fs><ip address='203.0.113.9'/></fs></script> | job |
+            <ocf ref='o'/><ip address='203.0.113.9'/> | x              |
+            """)
+    void findsWhatWouldFailInAStart(String resources, String files, String why) throws IOException {
+        assertThat(inspect(resources, files).obstacles()).map(Obstacle::why)
+                .isEqualTo(why == null ? List.of() : List.of(expanded(why)));
     }
 
     @Test

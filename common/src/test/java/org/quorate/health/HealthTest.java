@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,21 @@ class HealthTest {
             warning  | n3 edited                                            | file-differs
             warning  | n3 hung fenced, alone                                | daemon-hangs
             warning  | on n2, n2 waits for fs, alone                        | check-hangs
+            warning  | n2 fails STATE_READ_ONLY, n3 fails STATE_FULL        | state-read-only state-full
+            warning  | n2 fails WATCHDOG, n3 fails KEY, alone               | watchdog-fails key-unusable
+            warning  | n2 fails SCRIPT                                      | script-unusable
+            warning  | n3 fails NETWORK                                     | no-network
+            well     | web disabled, n2 fails SCRIPT                        |
+            warning  | n3 fails KEY, n3 offline                             | node-absent no-spare-vote
+            warning  | instances primary replica replica, scores 9 5 -1     | replica-unfit
+            well     | instances primary replica replica, scores 9 5 -1000000 |
+            well     | instances primary replica replica, scores 9 5 none   |
+            warning  | instances primary replica stopped, scores 9 none none | no-fit-replica replica-unfit
+            warning  | instances primary replica stopped, scores 9 5 5, banned | no-fit-replica replica-unfit
+            well     | n2 fails KEY, accepts 1 key-unusable n2              | key-unusable
+            warning  | n2 fails KEY, accepts 0 key-unusable n2              | key-unusable
+            warning  | n2 fails KEY, n3 fails KEY, accepts 1 key-unusable n2 | key-unusable key-unusable
+            critical | web stopped, accepts 1 service-down web              | service-down
             """)
     void judges(String verdict, String facts, String kinds) {
         var health = new Scene(facts).judged();
@@ -153,6 +170,49 @@ class HealthTest {
     void theConsoleReportsAnOverrideThatItsBestViewDoesNotKnow() {
         assertThat(new Scene("n3 apart, n3 expects 1, n3 risks IN_FORCE RUN_TWICE").judged().problems().getFirst())
                 .extracting(HealthProblem::kind, HealthProblem::seenBy).containsExactly("override-runs-twice", "n3");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # facts, besides that web is stopped                  | first | the remedy for web
+          nothing                                             | web   | Remove the cause, then enable it
+          locked                                              | web   | Unlock them
+          frozen, locked                                      | web   | clusvcadm -U web
+          waits web RETRY                                     | web   | the cluster tries again by itself
+          waits web NO_NODE                                   | web   | No member may run it
+          waits web DEPENDENCY db, also db STOPPED            | db    | Repair db first
+          waits web DEPENDENCY db, also db DISABLED           | web   | Enable db
+          waits web DEPENDENCY a, waits a DEPENDENCY db, waits db RETRY, also a STOPPED, also db STOPPED | db | once db
+          waits web DEPENDENCY a, waits a DEPENDENCY web      | web   | Repair a first
+        """)
+    void putsTheRootCauseFirstAndAdvisesWhatCanSucceed(String facts, String first, String remedy) {
+        var problems = new Scene("web stopped, " + facts).judged().problems();
+        assertThat(problems.getFirst().title()).isEqualTo(first + " is down");
+        assertThat(problems).filteredOn(one -> one.title().equals("web is down")).singleElement()
+                .extracting(HealthProblem::remedy).asString().contains(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pdu, true", "host, false"})
+    void offersNoWatchdogBesideAHypervisor(String device, boolean offered) {
+        assertThat(new Scene("n2 fenced by " + device).judged().problems().getFirst().remedy().contains("watchdog"))
+                .isEqualTo(offered);
+    }
+
+    @Test
+    void aRemedyHasAtMostTwoSentences() {
+        assertThat(Stream.concat(Stream.of(ProblemKind.values()).map(kind -> kind.ofCluster("a", "b", "c").remedy()),
+                Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b")))))
+                .allSatisfy(text -> assertThat(text.split("\\. ")).hasSizeLessThan(3));
+    }
+
+    @Test
+    void thePredictionGetsTheProbesAlsoOfAnAcceptedWarning() {
+        var findings = new Scene("n2 fails SCRIPT, n2 lacks /x, n3 fails NETWORK, n3 fails STATE_READ_ONLY,"
+                + " n2 fails STATE_FULL, n2 fails WATCHDOG, check fails, alone, accepts 9 watchdog-fails n2").judged();
+        assertThat(ProbeResults.of(findings.problems())).isEqualTo(new ProbeResults(
+                Map.of("service:web", List.of("n2", "n3")), Set.of("n3"), Set.of("n2"),
+                Set.of(new ProbeResults.BrokenDevice("n3", "pdu"))));
     }
 
     @Test

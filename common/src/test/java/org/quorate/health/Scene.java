@@ -2,6 +2,7 @@ package org.quorate.health;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,6 +30,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.Obstacle;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
 final class Scene {
@@ -89,9 +93,29 @@ final class Scene {
         return new DaemonAnswers(cman, nodes, new InternalReply.Exclusions(risks), resources(present), explanations(),
                 withheld ? Withheld.from(fencing(self)) : fencing(self),
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
-                Optional.of(config()), NAMES.stream().map(this::readiness).toList(),
-                has("added") ? List.of(WEB) : List.of())
+                Optional.of(config()), NAMES.stream().map(this::probes).toList(),
+                has("added") ? List.of(WEB) : List.of(), withheld ? Withheld.from(facts()) : facts())
                 .status(NOW_MS, text -> withheld ? text : text.replace("hunter2", "..."));
+    }
+
+    private MemberProbes probes(String node) {
+        return new MemberProbes(readiness(node), after(node + " fails ").map(Obstacle.Kind::valueOf)
+                .map(kind -> new Obstacle(kind, kind == Obstacle.Kind.SCRIPT || kind == Obstacle.Kind.NETWORK
+                        ? WEB.text() : "", "tried")).toList(), 0);
+    }
+
+    /** The decisions are those of release 0.3.0, whose words tell their kinds. */
+    private ServiceFacts facts() {
+        var replicas = after("scores ").flatMap(_ -> IntStream.rangeClosed(1, 3).mapToObj(node ->
+                new ServiceFacts.Replica(WEB, node, score(node).matches("\\d+") && !has("banned"), 0))).toList();
+        var waits = after("waits ").map(words -> (words + " -").split(" ")).map(words -> new ServiceFacts.Wait(
+                "service:" + words[0], ServiceFacts.Reason.valueOf(words[1]),
+                words[2].equals("-") ? "" : "service:" + words[2])).toList();
+        return new ServiceFacts(replicas, ServiceFacts.ofFormer(List.of(explanation())).failures(), waits);
+    }
+
+    private String score(int node) {
+        return after("scores ").map(scores -> scores.split(" ")[node - 1].replace("none", "")).findFirst().orElse("5");
     }
 
     private NodeReadiness readiness(String node) {
@@ -139,21 +163,28 @@ final class Scene {
 
     private DaemonAnswers.Resources resources(List<String> present) {
         var instances = after("instances ").flatMap(states -> IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> new Instance(WEB, node, states.split(" ")[node - 1], "", "login hunter2")))
+                .mapToObj(node -> new Instance(WEB, node, states.split(" ")[node - 1], score(node), "login hunter2")))
                 .map(one -> withheld ? Withheld.from(one) : one).toList();
         var managers = new RgReply.Managers(
                 present.stream().filter(node -> !has(node + " without rgmanager")).map(Scene::id).toList(), 0,
                 present.stream().filter(node -> has(node + " maintained")).map(Scene::id).toList());
+        var others = after("also ").map(words -> words.split(" ")).map(words -> new ServiceRecord(
+                ServiceName.parse(words[0]), 0, 0, ServiceState.valueOf(words[1]), 0, seconds(), false, false));
+        var services = Stream.concat(Stream.of(web()), others).toList();
         return has("hung rgmanager") ? DaemonAnswers.Resources.NONE : new DaemonAnswers.Resources(
-                new RgReply.Services(true, List.of(web())), managers, has("locked"), new RgReply.Instances(instances));
+                new RgReply.Services(true, services), managers, has("locked"), new RgReply.Instances(instances));
     }
 
     /** A fact with a colon is a decision. */
-    private List<Explanation> explanations() {
+    private Explanation explanation() {
         var decisions = facts.stream().filter(fact -> fact.contains(": ")).map(fact -> fact.split(": ", 2))
                 .map(parts -> new Decision(1, seconds(), 1, parts[0], parts[1], 0)).toList();
-        var why = new Explanation(web(), true, false, null, List.of(), decisions);
-        return DaemonAnswers.needsExplanation(web(), NOW_MS) ? List.of(withheld ? Withheld.from(why) : why) : List.of();
+        return new Explanation(web(), true, false, null, List.of(), decisions);
+    }
+
+    private List<Explanation> explanations() {
+        return Stream.of(explanation()).filter(_ -> DaemonAnswers.needsExplanation(web()))
+                .map(why -> withheld ? Withheld.from(why) : why).toList();
     }
 
     /** Only n2's fenced knows of failures. */
@@ -174,11 +205,16 @@ final class Scene {
         String text = """
                 <cluster name='shop' config_version='2'><clusternodes>%s</clusternodes>%s
                   <fencedevices><fencedevice name='pdu' agent='fence_apc'/><fencedevice name='bmc' agent='fence_ilo'/>
-                    <fencedevice name='person' agent='fence_manual'/></fencedevices>
+                    <fencedevice name='person' agent='fence_manual'/><fencedevice name='host' agent='fence_xvm'/>
+                  </fencedevices>
                   <rm><failoverdomains><failoverdomain name='d' restricted='%d'>%s</failoverdomain></failoverdomains>
                     <service name='web' domain='d'/></rm>
                 </cluster>""".formatted(nodes, after("disk ").findAny().isPresent() ? "<quorumd label='q'/>" : "",
                 domain.isEmpty() ? 0 : 1, domain);
+        text = text.replace("</cluster>", after("accepts ").map(words -> words.split(" ", 3))
+                .map(words -> "<accepted_warning until='%s' kind='%s' names='%s' reason='known'/>".formatted(
+                        Instant.ofEpochMilli(NOW_MS + Long.parseLong(words[0])), words[1], words[2]))
+                .collect(Collectors.joining()) + "</cluster>");
         return ClusterConfig.despiteErrors(ClusterFile.parse(text.getBytes(UTF_8)).root().orElseThrow());
     }
 

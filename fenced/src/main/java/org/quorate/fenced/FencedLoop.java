@@ -80,7 +80,7 @@ final class FencedLoop implements Closeable {
         this.agents = new MethodRuns(catalogue, nodes);
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
-        this.localRequests = new LocalRequests(loop::tell, decisions,
+        this.localRequests = new LocalRequests(loop::tell, decisions, checks,
                 () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()));
         nodes.learn(first);
     }

@@ -9,9 +9,13 @@ import java.util.function.Supplier;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
+import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
@@ -19,6 +23,7 @@ import org.quorate.wire.server.Session;
 final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceReply, Void> {
     private final Consumer<FenceEvent> eventQueue;
     private final LastDecisions decisions;
+    private final DeviceChecks checks;
     private final Supplier<FenceReply.Failures> failures;
     private final AtomicLong lastAsk = new AtomicLong();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
@@ -30,7 +35,9 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     /** Who waits for an answer, and about which node he vouched, if he did. */
     private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
 
-    LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, Supplier<FenceReply.Failures> failures) {
+    LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, DeviceChecks checks,
+            Supplier<FenceReply.Failures> failures) {
+        this.checks = checks;
         this.eventQueue = eventQueue;
         this.decisions = decisions;
         this.failures = failures;
@@ -58,6 +65,25 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
             case FenceRequest.FailuresQuery() -> session.reply(id, failures.get());
             case FenceRequest.ServicesRunning(var count) ->
                     eventQueue.accept(new FenceEvent.ServicesCounted(Math.max(0, count)));
+        }
+    }
+
+    @Override
+    public void receivedInternal(Session<FenceReply, Void> session, long id, InternalRequest request) {
+        if (!session.caller().root()) {
+            session.refuse(id, new Refused("EACCES", "Permission denied"));
+            return;
+        }
+        switch (request) {
+            case InternalRequest.FenceTestsQuery() ->
+                    session.replyInternal(id, new InternalReply.FenceTests(checks.testedMillis()));
+            case InternalRequest.FencingTested(var answers) -> {
+                checks.reported(answers);
+                session.replyInternal(id, new InternalReply.FenceTests(checks.testedMillis()));
+            }
+            case InternalRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.replyInternal(id,
+                    new InternalReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));
+            default -> session.refuse(id, InternalProtocol.UNKNOWN);
         }
     }
 

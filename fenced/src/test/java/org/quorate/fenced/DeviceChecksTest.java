@@ -33,9 +33,12 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.StatusCheck;
+import org.quorate.fencing.TestReport;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
+import org.quorate.wire.internal.DeviceAnswer;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
 class DeviceChecksTest {
@@ -112,6 +115,47 @@ class DeviceChecksTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
             assertThat(checks.failed()).singleElement().matches(FenceReply.FailedCheck::calledOff);
         }
+    }
+
+    @Test
+    void anotherProgramsTestCountsAtOnceAndATestOnRequestEndsIt() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
+        String text = """
+                <cluster name="test" config_version="1"><clusternodes>
+                  <clusternode name="node1" nodeid="1"><fence><method name="1"><device name="good" port="6"/></method>
+                  </fence></clusternode>
+                  <clusternode name="node2" nodeid="2"><fence><method name="1"><device name="good" port="7"/></method>
+                  </fence></clusternode>
+                </clusternodes><fencedevices><fencedevice name="good" agent="fence_good"/></fencedevices></cluster>""";
+        var config = ClusterConfig.read(text.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, _ -> { }, _ -> { })) {
+            assertThat(checks.testNow().get()).isEqualTo("it is not in the fence domain");
+            checks.begin();
+            checks.install(epoch(1, 2));
+            assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
+            assertThat(checks.testedMillis()).isBetween(1L, System.currentTimeMillis());
+
+            checks.reported(answers(text.replace("port=\"", "port=\"1"), StatusCheck.State.UNKNOWN));
+            assertThat(checks.failed()).as("a draft's settings").isEmpty();
+            checks.reported(answers(text, StatusCheck.State.UNKNOWN));
+            assertThat(checks.failed()).map(FenceReply.FailedCheck::node).containsExactly("node1", "node2");
+            checks.reported(answers(text, StatusCheck.State.ON));
+            assertThat(checks.failed()).isEmpty();
+            checks.reported(answers(text, StatusCheck.State.OFF));
+            assertThat(checks.failed()).map(FenceReply.FailedCheck::calledOff).containsExactly(true, true);
+
+            assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
+            assertThat(checks.failed()).isEmpty();
+        }
+    }
+
+    private static List<DeviceAnswer> answers(String text, StatusCheck.State state) {
+        var report = new TestReport();
+        ClusterConfig.read(text.getBytes(StandardCharsets.UTF_8)).config().orElseThrow().nodes().forEach(node ->
+                report.add(node.name(), new StatusCheck.Answer(TestReport.plugsOf(node).getFirst(), state,
+                        Duration.ZERO, "")));
+        return report.answers();
     }
 
     private static FenceReply.Failures failures(Paths paths) throws Exception {

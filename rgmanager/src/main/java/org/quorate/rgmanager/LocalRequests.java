@@ -11,11 +11,14 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.health.Withheld;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
@@ -75,7 +78,9 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
 
     @Override
     public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
-        if (!(request instanceof InternalRequest.Order(var order))) {
+        if (request instanceof InternalRequest.FactsQuery) {
+            eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
+        } else if (!(request instanceof InternalRequest.Order(var order))) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {
             eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
@@ -110,6 +115,15 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         if (asked != null) {
             asked.session().reply(asked.id(), reply instanceof RgReply.Managers all
                     ? new RgReply.Managers(all.nodes(), all.master(), all.maintained(), checks.overdue()) : reply);
+        }
+    }
+
+    /** The same for the facts. */
+    void answer(long question, ServiceFacts facts) {
+        var asked = open.remove(question);
+        if (asked != null) {
+            asked.session().replyInternal(asked.id(),
+                    new InternalReply.Facts(asked.session().caller().root() ? facts : Withheld.from(facts)));
         }
     }
 

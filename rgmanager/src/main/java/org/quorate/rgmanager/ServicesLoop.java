@@ -155,6 +155,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> flushed().tell(keepers.request(epoch));
             case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
+            case ServicesEffect.AnswerFacts(long client, var facts) -> localRequests.answer(client, facts);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
             case ServicesEffect.WakeAt(var when, ServicesEvent.ReportsLate late) -> loop.queueAt(when, late);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);

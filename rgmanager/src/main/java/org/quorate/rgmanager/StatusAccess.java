@@ -3,6 +3,7 @@ package org.quorate.rgmanager;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.health.Withheld;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** The part of rgmanager's protocol that is open to all local users. */
@@ -13,6 +14,12 @@ final class StatusAccess implements ReadOnlyServer.Access<RgRequest, RgReply> {
                 || request instanceof RgRequest.LockQuery || request instanceof RgRequest.InstancesQuery
                 || request instanceof RgRequest.SnapshotQuery
                 || request instanceof RgRequest.ExplainQuery(var service) && service != null;
+    }
+
+    /** Its handler withholds the agents' words itself. */
+    @Override
+    public boolean allowsInternal(InternalRequest request) {
+        return request instanceof InternalRequest.FactsQuery;
     }
 
     @Override

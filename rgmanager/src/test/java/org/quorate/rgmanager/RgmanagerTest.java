@@ -31,7 +31,6 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
-import org.quorate.health.DecisionKind;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessSession;
@@ -39,6 +38,10 @@ import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** The whole daemon in a cluster of one node, with real sockets and real agents. */
 class RgmanagerTest {
@@ -306,7 +309,7 @@ class RgmanagerTest {
     }
 
     @Test
-    void otherUsersLearnTheKindsOfDecisionsButNotTheirCauses() throws Exception {
+    void otherUsersLearnOfAFailureButNotItsCause() throws Exception {
         configure(1, "<service name='web' recovery='disable'/>");
         start();
         awaitState(ServiceState.STARTED);
@@ -314,13 +317,15 @@ class RgmanagerTest {
             assertThatThrownBy(() -> user.explain(null)).hasMessageContaining("Permission denied");
             Files.delete(root.resolve("running"));
             awaitState(ServiceState.DISABLED);
+            var facts = (InternalReply.Facts) new InternalClient(paths.readOnlySocket("rgmanager"), "test")
+                    .ask(new InternalRequest.FactsQuery()).orElseThrow();
+            assertThat(facts.facts().failures()).singleElement().matches(ServiceFacts.PastFailure::givenUp)
+                    .extracting(ServiceFacts.PastFailure::cause).isEqualTo("(only root sees the details)");
             for (var request : List.of(ServiceRequest.ENABLE, ServiceRequest.FREEZE, ServiceRequest.UNFREEZE,
                     ServiceRequest.DISABLE)) {
                 ask(new RgRequest.Act(request, WEB, 0, false));
             }
-            assertThat(user.explain(WEB).decisions()).noneMatch(one -> one.why().contains("n1")).map(DecisionKind::of)
-                    .containsSubsequence(DecisionKind.RECOVERY, DecisionKind.DISABLED_BY_POLICY, DecisionKind.START,
-                            DecisionKind.UNFREEZE, DecisionKind.DISABLED_BY_PERSON);
+            assertThat(user.explain(WEB).decisions()).isNotEmpty().noneMatch(one -> one.why().contains("n1"));
         }
     }
 }

@@ -91,6 +91,7 @@ public final class FenceCheck {
             members = connection.status().present().names().stream().map(NodeName::name).toList();
         }
         int status = report.check(hands.catalogue(), hands.configuration(), members);
+        report.tested().send(paths, "fence_check");
         if (!line.has('d')) {
             var log = paths.logFile("fence_check");
             LogAccess.prepare(log);

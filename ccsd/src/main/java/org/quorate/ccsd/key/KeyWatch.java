@@ -44,7 +44,7 @@ public final class KeyWatch implements Closeable {
     /** The keys that the daemons last confirmed. */
     private KeyState inUse = KeyState.NONE;
     /** The keys that were put here while the node was quorate; a later loss of quorum must not activate them. */
-    private KeyState ignored = KeyState.NONE;
+    private volatile KeyState ignored = KeyState.NONE;
 
     public KeyWatch(Paths paths, NodeKeys keys, PeerClient peers, Supplier<List<NodeConfig>> others) {
         this.paths = paths;
@@ -76,6 +76,16 @@ public final class KeyWatch implements Closeable {
     public synchronized void beforeJoin() {
         ignored = KeyState.NONE;
         followDisk();
+    }
+
+    /** Why this node could not join again with the key on its disk. It waits for no step. */
+    public Optional<String> problem() {
+        try {
+            return keys.onDisk().equals(ignored) ? Optional.of(paths.authKey() + " is not the key that its daemons use")
+                    : Optional.empty();
+        } catch (RefusedException unusable) {
+            return Optional.of(unusable.refused().what());
+        }
     }
 
     private synchronized void followDisk() {

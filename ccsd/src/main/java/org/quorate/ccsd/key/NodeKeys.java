@@ -42,6 +42,11 @@ public final class NodeKeys {
         }
     }
 
+    /** The keys on the disk. */
+    KeyState onDisk() throws RefusedException {
+        return stateOf(read());
+    }
+
     private HeldKeys read() throws RefusedException {
         try {
             var held = files.read();

@@ -29,6 +29,9 @@ import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.peer.PeerSockets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,6 +82,11 @@ public final class PeerClient {
     /** One question to one node, on a connection that is made for it within the limit. */
     private interface Question<T> {
         T ask(String node, Duration limit) throws IOException;
+    }
+
+    /** One exchange on a connection, which it closes. */
+    private interface Exchange<T> {
+        T on(Connection connection) throws IOException, RefusedException;
     }
 
     /** What became of a question. */
@@ -136,6 +144,20 @@ public final class PeerClient {
      */
     public CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException {
         return call(node, CONNECT_LIMIT, request);
+    }
+
+    /**
+     * Sends one internal request.
+     *
+     * @throws IOException when the node does not answer within the limit, or is of release 0.3.0
+     */
+    public InternalReply ask(String node, InternalRequest request, Duration limit)
+            throws IOException, RefusedException {
+        return over(node, CONNECT_LIMIT, connection -> {
+            try (var client = FrameClient.over(connection, InternalProtocol.MESSAGES, self, Listener.none())) {
+                return client.call(request, limit);
+            }
+        });
     }
 
     /**
@@ -219,15 +241,19 @@ public final class PeerClient {
 
     private CcsPeerReply call(String node, Duration limit, CcsPeerRequest request)
             throws IOException, RefusedException {
+        return over(node, limit, connection -> call(connection, request));
+    }
+
+    private <T> T over(String node, Duration limit, Exchange<T> exchange) throws IOException, RefusedException {
         var known = links.node(node);
         var second = known.flatMap(LinkAddresses.Node::second).map(PeerClient::port);
         if (second.isEmpty()) {
-            return call(sockets.connect(port(addresses.of(node)), Optional.empty(), limit), request);
+            return exchange.on(sockets.connect(port(addresses.of(node)), Optional.empty(), limit));
         }
         // No look-up now: the name server may be on the lost link.
         var first = known.flatMap(LinkAddresses.Node::first).map(PeerClient::port);
-        return first.isEmpty() ? call(sockets.connect(second.get(), Optional.empty(), limit), request)
-                : new EitherLink(first.get(), second.get()).run(limit, socket -> call(sockets.over(socket), request));
+        return first.isEmpty() ? exchange.on(sockets.connect(second.get(), Optional.empty(), limit))
+                : new EitherLink(first.get(), second.get()).run(limit, socket -> exchange.on(sockets.over(socket)));
     }
 
     private CcsPeerReply call(Connection connection, CcsPeerRequest request) throws IOException, RefusedException {

@@ -2,10 +2,13 @@ package org.quorate.ccsd.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
@@ -17,54 +20,96 @@ import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Protocol;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.Obstacle;
 
-/** This node's readiness, from its files, its fenced and its rgmanager. Any thread may ask. */
+/** This node's readiness, from its files, its key and its daemons. Any thread may ask. */
 final class OwnReadiness {
+    /** For the test of all fence devices by one member. */
+    static final Duration FENCE_TEST_LIMIT = Duration.ofMinutes(10);
+
     private final Paths paths;
     private final String node;
     private final MissingPrograms programs;
+    private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
 
-    OwnReadiness(Paths paths, String node) {
+    OwnReadiness(Paths paths, String node, Supplier<Optional<String>> keyProblem) {
         this.paths = paths;
         this.node = node;
+        this.keyProblem = keyProblem;
         programs = MissingPrograms.of(paths);
     }
 
-    NodeReadiness within(Duration limit, ClusterConfig config) {
+    MemberProbes within(Duration limit, ClusterConfig config) {
         var round = new TimedRound(limit);
         var files = inspect(config);
         var fenced = round.start(() -> ask("fenced", FenceProtocol.LOCAL, new FenceRequest.FailuresQuery()));
+        var tests = round.start(() -> internal("fenced").ask(new InternalRequest.FenceTestsQuery()).orElseThrow());
         var rgmanager = round.start(() -> ask("rgmanager", RgProtocol.LOCAL, new RgRequest.ManagersQuery()));
+        var cmand = round.start(() -> WatchdogConfig.of(config).isEmpty() ? new InternalReply.Watchdog("")
+                : (InternalReply.Watchdog) internal("cmand").ask(new InternalRequest.WatchdogQuery()).orElseThrow());
         var inspected = round.result(files);
         var found = inspected.orElse(Inspection.NONE);
         var failures = round.result(fenced).map(FenceReply.Failures.class::cast).orElse(FenceReply.Failures.NONE);
+        long tested = round.result(tests).map(reply -> ((InternalReply.FenceTests) reply).testedMillis()).orElse(0L);
         var overdue = round.result(rgmanager).map(reply -> ((RgReply.Managers) reply).overdue()).orElse(List.of());
-        var hung = Stream.of(fenced.cancel(true) ? "fenced" : "", rgmanager.cancel(true) ? "rgmanager" : "")
-                .filter(name -> !name.isEmpty()).toList();
+        var watchdog = round.result(cmand).map(InternalReply.Watchdog::problem).filter(why -> !why.isEmpty())
+                .map(why -> Obstacle.ofNode(Obstacle.Kind.WATCHDOG, why));
+        tests.cancel(true);
+        var hung = Stream.of(cmand.cancel(true) ? "cmand" : "", fenced.cancel(true) ? "fenced" : "",
+                rgmanager.cancel(true) ? "rgmanager" : "").filter(name -> !name.isEmpty()).toList();
         String unchecked = inspected.isPresent() ? "" : files.state() == Future.State.FAILED
-                ? "its boot settings or mounts cannot be read"
+                ? "its boot settings, mounts or interfaces cannot be read"
                 : "its files were not read in time; a mount or an agent may hang";
         var checks = Stream.concat(failures.checks().stream(), found.fencing().stream()).toList();
-        return new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
-                new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung);
+        return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
+                new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
+                Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested);
+    }
+
+    /** Has this node's fenced test all devices; says why it did not. */
+    Optional<String> testFencing() {
+        try {
+            return internal("fenced").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
+                    .map(reply -> ((InternalReply.Untested) reply).why().values().stream().findFirst())
+                    .orElse(Optional.of("its fenced has ended, or is of release 0.3.0"));
+        } catch (IOException | RefusedException silent) {
+            return Optional.of("its fenced does not answer");
+        }
     }
 
     private synchronized Future<Inspection> inspect(ClusterConfig config) {
         if (inspection.isDone()) {
-            var task = new FutureTask<>(() -> Inspection.of(config, node, paths, programs));
+            var task = new FutureTask<>(() -> tryFiles(config));
             // A virtual thread would hang together with its carrier.
             Thread.ofPlatform().daemon().name("inspect").start(task);
             inspection = task;
         }
         return inspection;
+    }
+
+    private Inspection tryFiles(ClusterConfig config) throws IOException {
+        var found = Inspection.of(config, node, paths, programs);
+        var obstacles = new ArrayList<>(found.obstacles());
+        StateProbe.of(paths.stateFolder()).ifPresent(obstacles::add);
+        keyProblem.get().ifPresent(why -> obstacles.add(Obstacle.ofNode(Obstacle.Kind.KEY, why)));
+        return new Inspection(found.lacks(), found.atBoot(), found.fencing(), obstacles);
+    }
+
+    private InternalClient internal(String daemon) {
+        return new InternalClient(paths.socket(daemon), "ccsd");
     }
 
     private <Q, R, E> R ask(String daemon, Protocol<Q, R, E> protocol, Q request)

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.quorate.api.ccs.CcsPeerReply;
@@ -13,8 +16,13 @@ import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
+import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MemberProbes;
 
 /** The answers to the queries for readiness and for the outline. Any thread may ask. */
 public final class StatusQueries {
@@ -28,9 +36,11 @@ public final class StatusQueries {
     private final Supplier<Document> active;
     private final Supplier<NodeState> state;
     private final Peers peers;
+    /** The release of each member that does not know internal requests, and logs a warning for each. */
+    private final Map<String, String> older = new ConcurrentHashMap<>();
     /** Guards the two fields below. Root never waits for it. */
     private final Object sharing = new Object();
-    private CcsReply.Readiness shared;
+    private List<MemberProbes> shared;
     private long sharedUntil = System.nanoTime();
     /** The outline, and the digest of the file that it was made from. Guarded by this. */
     private CcsReply.Document outline;
@@ -40,11 +50,31 @@ public final class StatusQueries {
     public interface Peers {
         /** Sends one request. */
         CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException;
+
+        /** Sends one internal request. */
+        InternalReply ask(String node, InternalRequest request, Duration limit) throws IOException, RefusedException;
+
+        /** The real ones. */
+        static Peers of(PeerClient client) {
+            return new Peers() {
+                @Override
+                public CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException {
+                    return client.call(node, request);
+                }
+
+                @Override
+                public InternalReply ask(String node, InternalRequest request, Duration limit)
+                        throws IOException, RefusedException {
+                    return client.ask(node, request, limit);
+                }
+            };
+        }
     }
 
-    public StatusQueries(Paths paths, String self, Supplier<Document> active, Supplier<NodeState> state, Peers peers) {
+    public StatusQueries(Paths paths, String self, Supplier<Document> active, Supplier<NodeState> state, Peers peers,
+            Supplier<Optional<String>> keyProblem) {
         this.self = self;
-        this.own = new OwnReadiness(paths, self);
+        this.own = new OwnReadiness(paths, self, keyProblem);
         this.active = active;
         this.state = state;
         this.peers = peers;
@@ -60,22 +90,28 @@ public final class StatusQueries {
         return outline;
     }
 
-    /** This node's answer to a member. */
+    /** This node's answer to a member that asks for its state, or is of release 0.3.0. */
     public CcsPeerReply.State answer(CcsPeerRequest.StateQuery query) {
-        var first = state.get();
         if (query.readinessMillis() <= 0) {
-            return new CcsPeerReply.State(first);
+            return new CcsPeerReply.State(state.get());
         }
-        var readiness = own.within(Duration.ofMillis(query.readinessMillis()), active.get().config());
-        // An update may have come between the look at the file and that at the active version.
-        return new CcsPeerReply.State(first.onDisk().equals(first.active()) ? first : state.get(), List.of(readiness));
+        var answer = ownProbes(query.readinessMillis());
+        return new CcsPeerReply.State(answer.state(), List.of(answer.probes().readiness()));
     }
 
-    /** As {@link #readiness}, but however often it is called, the members get a rest between two rounds. */
-    public CcsReply.Readiness sharedReadiness(List<String> members, long limitMillis) {
+    /** This node's answer to a member. */
+    public InternalReply.OwnProbes ownProbes(long limitMillis) {
+        var first = state.get();
+        var probes = own.within(Duration.ofMillis(limitMillis), active.get().config());
+        // An update may have come between the look at the file and that at the active version.
+        return new InternalReply.OwnProbes(first.onDisk().equals(first.active()) ? first : state.get(), probes);
+    }
+
+    /** As {@link #probes}, but however often it is called, the members get a rest between two rounds. */
+    public List<MemberProbes> sharedProbes(List<String> members, long limitMillis) {
         synchronized (sharing) {
             if (System.nanoTime() - sharedUntil >= 0) {
-                shared = readiness(members, limitMillis);
+                shared = probes(members, limitMillis);
                 sharedUntil = System.nanoTime() + SHORTEST.toNanos();
             }
             return shared;
@@ -83,22 +119,62 @@ public final class StatusQueries {
     }
 
     /** Asks the members at once. */
-    public CcsReply.Readiness readiness(List<String> members, long limitMillis) {
+    public List<MemberProbes> probes(List<String> members, long limitMillis) {
         long limit = Math.clamp(limitMillis, SHORTEST.toMillis(), LONGEST.toMillis());
         var round = new TimedRound(Duration.ofMillis(limit));
         // A member whose files hang must have the time to say so.
-        var query = new CcsPeerRequest.StateQuery(limit * 2 / 3);
-        var answers = new LinkedHashMap<String, Future<CcsPeerReply.State>>();
-        members.forEach(node -> answers.put(node, round.start(
-                () -> node.equals(self) ? answer(query) : (CcsPeerReply.State) peers.call(node, query))));
-        var all = members.stream().map(node -> round.result(answers.get(node)).flatMap(this::readinessIn)
-                .orElseGet(() -> NodeReadiness.unknown(node, "its ccsd does not answer"))).toList();
+        long each = limit * 2 / 3;
+        var answers = new LinkedHashMap<String, Future<InternalReply.OwnProbes>>();
+        members.forEach(node -> answers.put(node,
+                round.start(() -> node.equals(self) ? ownProbes(each) : probesOf(node, each))));
+        var all = members.stream().map(node -> round.result(answers.get(node))
+                .map(one -> one.probes().with(one.probes().readiness().withFile(fileRemark(one.state()))))
+                .orElseGet(() -> MemberProbes.only(NodeReadiness.unknown(node, "its ccsd does not answer")))).toList();
         answers.values().forEach(answer -> answer.cancel(true));
-        return new CcsReply.Readiness(all);
+        return all;
     }
 
-    private Optional<NodeReadiness> readinessIn(CcsPeerReply.State answer) {
-        return answer.readiness().stream().findFirst().map(own -> own.withFile(fileRemark(answer.state())));
+    private InternalReply.OwnProbes probesOf(String node, long limitMillis) throws IOException, RefusedException {
+        if (older.containsKey(node)) {
+            return formerProbesOf(node, limitMillis);
+        }
+        try {
+            return (InternalReply.OwnProbes) peers.ask(node, new InternalRequest.OwnProbesQuery(limitMillis), LONGEST);
+        } catch (IOException ended) {
+            return formerProbesOf(node, limitMillis);
+        }
+    }
+
+    private InternalReply.OwnProbes formerProbesOf(String node, long limitMillis)
+            throws IOException, RefusedException {
+        var answer = (CcsPeerReply.State) peers.call(node, new CcsPeerRequest.StateQuery(limitMillis));
+        var readiness = answer.readiness().getFirst();
+        older.compute(node, (_, known) -> readiness.release().equals(Version.NUMBER)
+                || known != null && !known.equals(readiness.release()) ? null : readiness.release());
+        return new InternalReply.OwnProbes(answer.state(), MemberProbes.only(readiness));
+    }
+
+    /** Has the members test the fence devices one after the other, since many devices allow one login only. */
+    public InternalReply.Untested testFencing(List<String> members) {
+        var untested = new TreeMap<String, String>();
+        for (String node : members) {
+            if (node.equals(self)) {
+                own.testFencing().ifPresent(why -> untested.put(node, why));
+                continue;
+            }
+            try {
+                untested.putAll(((InternalReply.Untested) peers.ask(node, new InternalRequest.TestFencing(),
+                        OwnReadiness.FENCE_TEST_LIMIT.plus(LONGEST))).why());
+            } catch (IOException | RefusedException silent) {
+                untested.put(node, "its ccsd does not answer, or is of release 0.3.0");
+            }
+        }
+        return new InternalReply.Untested(untested);
+    }
+
+    /** This node's part of that. */
+    public InternalReply.Untested testOwnFencing() {
+        return testFencing(List.of(self));
     }
 
     /** Without the digests, by which a user could test guesses of a password. */

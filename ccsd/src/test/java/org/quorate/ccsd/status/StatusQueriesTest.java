@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,9 +24,14 @@ import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.Obstacle;
 
-class StatusQueriesTest {
+class StatusQueriesTest implements StatusQueries.Peers {
     private final AtomicInteger calls = new AtomicInteger();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
     private Document active;
     private StatusQueries queries;
 
@@ -31,7 +39,7 @@ class StatusQueriesTest {
     void start(@TempDir Path root) throws Exception {
         active = Document.of(("<cluster name='c' config_version='1'><clusternodes><clusternode name='a' nodeid='1'/>"
                 + "</clusternodes></cluster>").getBytes(UTF_8), "cluster.conf");
-        queries = new StatusQueries(new Paths(root), "a", () -> active, () -> state("a"), this::answer);
+        queries = new StatusQueries(new Paths(root), "a", () -> active, () -> state("a"), this, Optional::empty);
     }
 
     private NodeState state(String node) {
@@ -41,12 +49,24 @@ class StatusQueriesTest {
                 node.equals("broken") ? "passwd=4711" : "", inUse.getOrDefault(node, same), null, null, "", null, null);
     }
 
-    private CcsPeerReply answer(String node, CcsPeerRequest request) throws IOException {
+    @Override
+    public CcsPeerReply call(String node, CcsPeerRequest request) {
+        return new CcsPeerReply.State(state(node),
+                List.of(new NodeReadiness(node, "", "0.3.0", "", null, null, null, null, null)));
+    }
+
+    @Override
+    public InternalReply ask(String node, InternalRequest request, Duration limit) throws IOException {
         calls.incrementAndGet();
+        asked.add(node);
+        if (node.equals("older")) {
+            throw new IOException("the connection has ended");
+        }
         while (node.equals("hung") && !Thread.currentThread().isInterrupted()) {
             LockSupport.park();
         }
-        return new CcsPeerReply.State(state(node), List.of(NodeReadiness.unknown(node, "")));
+        return request instanceof InternalRequest.TestFencing ? new InternalReply.Untested(Map.of())
+                : new InternalReply.OwnProbes(state(node), MemberProbes.only(NodeReadiness.unknown(node, "")));
     }
 
     @ParameterizedTest
@@ -59,15 +79,38 @@ class StatusQueriesTest {
             forked | 30000 | its version 1 has other contents than that of a
             """)
     void saysWhatIsOddAboutAMember(String node, long limitMillis, String remark) {
-        assertThat(queries.readiness(List.of(node), limitMillis).nodes()).map(one -> one.unchecked() + one.file())
+        assertThat(queries.probes(List.of(node), limitMillis)).map(MemberProbes::readiness)
+                .map(one -> one.unchecked() + one.file())
                 .containsExactly(remark);
+    }
+
+    @Test
+    void aMemberOfTheLastReleaseGetsOnlyOneRequestThatItDoesNotKnow() {
+        for (int count = 0; count < 3; count++) {
+            assertThat(queries.probes(List.of("older"), 30_000)).map(one -> one.readiness().release())
+                    .containsExactly("0.3.0");
+        }
+        assertThat(asked).containsExactly("older");
+    }
+
+    @Test
+    void namesTheMembersThatHaveNotTestedTheFenceDevices() {
+        assertThat(queries.testFencing(List.of("a", "older", "b")).why()).containsOnlyKeys("a", "older");
+    }
+
+    @Test
+    void triesTheStateFolderAndLeavesNothingThere(@TempDir Path folder) throws IOException {
+        assertThat(StateProbe.of(folder)).isEmpty();
+        assertThat(folder).isEmptyDirectory();
+        assertThat(StateProbe.of(Files.createFile(folder.resolve("file")))).map(Obstacle::kind)
+                .contains(Obstacle.Kind.STATE_READ_ONLY);
     }
 
     @Test
     void usersShareAtMostOneRoundInASecond() {
         long start = System.nanoTime();
         for (int count = 0; count < 1000; count++) {
-            queries.sharedReadiness(List.of("b"), Long.MAX_VALUE);
+            queries.sharedProbes(List.of("b"), Long.MAX_VALUE);
         }
         assertThat(calls.longValue()).isBetween(1L, 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds());
     }

@@ -109,6 +109,11 @@ public final class Membership {
         return me.agreement().map(Agreement::exclusions).orElse(List.of());
     }
 
+    /** Why the configured watchdog cannot be used; else empty. */
+    public String watchdogProblem() {
+        return watchdog.problem();
+    }
+
     /** Takes what happened and gives what is to be done about it, in order. */
     public List<MembershipEffect> on(MembershipEvent event, Moment now) {
         if (dead) {

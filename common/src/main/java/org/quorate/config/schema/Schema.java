@@ -19,7 +19,7 @@ public final class Schema {
             QuorumDiskSection.quorumd(), ServiceSections.fenceDaemon(), ServiceSections.fenceXvmd(),
             ServiceSections.dlm(), ServiceSections.gfsControld(), ServiceSections.group(), ServiceSections.logging(),
             MembershipSections.clusternodes(), ServiceSections.fenceDevices(), ServiceSections.rm(),
-            ServiceSections.clvmd());
+            ServiceSections.acceptedWarning(), ServiceSections.clvmd());
 
     /** In the order of the page. */
     private static final List<ResourceType> TYPES =

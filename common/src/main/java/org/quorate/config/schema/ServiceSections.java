@@ -100,6 +100,15 @@ final class ServiceSections {
                 """);
     }
 
+    static ElementRule acceptedWarning() {
+        return ElementRule.of("accepted_warning", ANY, "quorate check", "a known warning, from quorate accept", """
+                kind | text | - | required now newer | kind of the warning, such as no-fencing
+                names | text | - | now newer | all names in the warning, separated by spaces
+                until | text | - | required now newer | end, such as 2030-01-31T18:00:00Z
+                reason | text | - | required now newer | why it is accepted; any local user can read it
+                """);
+    }
+
     static ElementRule clvmd() {
         return ElementRule.of("clvmd", AT_MOST_ONCE, "-", "cluster logical volumes", """
                 interface | word cman corosync openais | - | old never | cluster interface that clvmd uses

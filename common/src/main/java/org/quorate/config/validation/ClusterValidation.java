@@ -3,6 +3,7 @@ package org.quorate.config.validation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReader;
 import org.quorate.config.VoteRules;
@@ -62,6 +63,10 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
                         node.subject() + " has no fence method", "if it fails, recovery waits for fence_ack_manual");
             }
         }
+        cluster.children(AcceptedWarning.ELEMENT).stream().filter(one -> one.has("until")
+                && AcceptedWarning.of(one.element().orElseThrow()).isEmpty()).forEach(one -> one.warning(
+                        "accepted-until", "until is no time, so the warning is not accepted",
+                        "write it like 2030-01-31T18:00:00Z"));
         Section rm = cluster.child("rm").lenient();
         SizeRules.checkNodes(cluster.child("clusternodes"));
         SizeRules.checkServices(rm);

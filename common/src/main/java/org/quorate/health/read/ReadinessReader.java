@@ -15,6 +15,10 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.StatusSocket;
 
 /**
@@ -36,12 +40,13 @@ final class ReadinessReader {
     private final Duration limit;
     private final StatusReader.Options options;
     private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
-    private CompletableFuture<List<NodeReadiness>> round = CompletableFuture.completedFuture(List.of());
+    private final DaemonLink<InternalRequest, InternalReply, Void> ccsdInternal;
+    private CompletableFuture<List<MemberProbes>> round = CompletableFuture.completedFuture(List.of());
     /** The epoch and configuration of the last status, and those in which the round began. */
     private List<Long> state = List.of();
     private List<Long> roundState = List.of();
     /** The last answer, which is void in another version of the configuration. */
-    private List<NodeReadiness> last = List.of();
+    private List<MemberProbes> last = List.of();
     private int version;
     /** By {@link System#nanoTime}. */
     private long roundAt;
@@ -51,8 +56,10 @@ final class ReadinessReader {
         this.options = options;
         watching = options.changed().isPresent();
         limit = watching ? BACKGROUND_LIMIT : options.limit();
-        ccsd = new DaemonLink<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL,
-                new StatusReader.Options(options.program(), limit.plus(MARGIN), Optional.empty()), Optional.empty());
+        var socket = StatusSocket.of(paths, "ccsd");
+        var patient = new StatusReader.Options(options.program(), limit.plus(MARGIN), Optional.empty());
+        ccsd = new DaemonLink<>(socket, CcsProtocol.LOCAL, patient, Optional.empty());
+        ccsdInternal = new DaemonLink<>(socket, InternalProtocol.MESSAGES, patient, Optional.empty());
     }
 
     /** Begins a round, if one is due. */
@@ -61,7 +68,8 @@ final class ReadinessReader {
         var now = List.of(status.epoch(), (long) status.configVersion());
         if (!now.equals(state)) {
             // Who did not answer may have come or gone since.
-            last = last.stream().filter(one -> status.configVersion() == version && one.unchecked().isEmpty()).toList();
+            last = last.stream().filter(one -> status.configVersion() == version)
+                    .filter(one -> one.readiness().unchecked().isEmpty()).toList();
         }
         state = now;
         version = status.configVersion();
@@ -78,26 +86,32 @@ final class ReadinessReader {
         }
     }
 
-    private static boolean isClean(NodeReadiness one) {
-        return one.equals(new NodeReadiness(one.node(), "", one.release(), "", null, null, null, null, null));
+    private static boolean isClean(MemberProbes one) {
+        return one.obstacles().isEmpty() && one.readiness().equals(
+                new NodeReadiness(one.node(), "", one.readiness().release(), "", null, null, null, null, null));
     }
 
-    private List<NodeReadiness> ask(CmanReply.Status status) {
+    private List<MemberProbes> ask(CmanReply.Status status) {
         var self = status.present().member(new NodeId(status.nodeId()));
         if (self.filter(member -> member.isIn("ccs")).isEmpty()) {
             // That is a problem of its own.
             return List.of();
         }
-        var unknown = List.of(NodeReadiness.unknown(status.nodeName(), "its ccsd does not answer"));
-        try (ccsd) {
+        var unknown = List.of(MemberProbes.only(NodeReadiness.unknown(status.nodeName(), "its ccsd does not answer")));
+        try (ccsd; ccsdInternal) {
+            var probes = ccsdInternal.askUnlessOlder(new InternalRequest.ProbesQuery(limit.toMillis()),
+                    InternalReply.Probes.class).map(InternalReply.Probes::members);
+            if (probes.isPresent() || ccsdInternal.hangs()) {
+                return probes.orElse(unknown);
+            }
             return ccsd.ask(new CcsRequest.ReadinessQuery(limit.toMillis()), CcsReply.Readiness.class)
-                    .map(CcsReply.Readiness::nodes).orElse(unknown);
+                    .map(former -> former.nodes().stream().map(MemberProbes::only).toList()).orElse(unknown);
         } catch (IOException failed) {
             return unknown;
         }
     }
 
-    List<NodeReadiness> latest() {
+    List<MemberProbes> latest() {
         if (!watching) {
             return round.join();
         }
@@ -111,7 +125,7 @@ final class ReadinessReader {
 
     private void takeAnswer() {
         if (round.isDone() && roundState.equals(state)) {
-            last = round.join().stream().map(ReadinessReader::lasting).toList();
+            last = round.join().stream().map(one -> one.with(lasting(one.readiness()))).toList();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsEvent;
@@ -41,6 +42,7 @@ import org.quorate.system.RefusalNote;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.StatusSocket;
 
 /** Reads the status from the local daemons and cluster.conf. It is not for several threads at a time. */
@@ -52,6 +54,7 @@ public final class StatusReader implements Closeable {
     private final DaemonLink<CmanRequest, CmanReply, CmanEvent> cman;
     private final DaemonLink<InternalRequest, InternalReply, Void> cmanInternal;
     private final DaemonLink<RgRequest, RgReply, RgEvent> rgmanager;
+    private final DaemonLink<InternalRequest, InternalReply, Void> rgmanagerInternal;
     private final DaemonLink<FenceRequest, FenceReply, Void> fenced;
     private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
     private final ReadinessReader readiness;
@@ -82,6 +85,8 @@ public final class StatusReader implements Closeable {
                 Optional.empty());
         rgmanager = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), RgProtocol.LOCAL, options,
                 Optional.of(new RgRequest.Subscribe()));
+        rgmanagerInternal = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), InternalProtocol.MESSAGES, options,
+                Optional.empty());
         fenced = new DaemonLink<>(StatusSocket.of(paths, "fenced"), FenceProtocol.LOCAL, options, Optional.empty());
         ccsd = new DaemonLink<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL, options, Optional.empty());
         readiness = new ReadinessReader(paths, options);
@@ -109,13 +114,18 @@ public final class StatusReader implements Closeable {
         }
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         var resources = resources();
-        var explanations = explanations(resources.services(), nowMs);
+        var facts = !resources.services().ready() ? Optional.of(ServiceFacts.NONE) : rgmanagerInternal
+                .askUnlessOlder(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
+                .map(InternalReply.Facts::facts);
+        var explanations = explanations(resources.services(), service -> DaemonAnswers.needsExplanation(service)
+                || facts.isEmpty() && DaemonAnswers.mayHaveFailed(service, nowMs));
         var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
-                added.in(resources.services(), nowMs)).status(nowMs, scrub);
+                added.in(resources.services(), nowMs), facts.orElseGet(() -> ServiceFacts.ofFormer(explanations)))
+                .status(nowMs, scrub);
     }
 
     /** The nodes with their links; none without cmand. */
@@ -169,9 +179,9 @@ public final class StatusReader implements Closeable {
                         .orElse(DaemonAnswers.Resources.NONE.instances()));
     }
 
-    private List<Explanation> explanations(RgReply.Services services, long nowMs) throws IOException {
-        var wanted = services.services().stream()
-                .filter(service -> services.ready() && DaemonAnswers.needsExplanation(service, nowMs)).toList();
+    private List<Explanation> explanations(RgReply.Services services, Predicate<ServiceRecord> needed)
+            throws IOException {
+        var wanted = services.services().stream().filter(service -> services.ready() && needed.test(service)).toList();
         explained.keySet().retainAll(Set.copyOf(wanted));
         var all = new ArrayList<Explanation>();
         int stopped = 0;
@@ -192,7 +202,7 @@ public final class StatusReader implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (cman; cmanInternal; rgmanager; fenced; ccsd) {
+        try (cman; cmanInternal; rgmanager; rgmanagerInternal; fenced; ccsd) {
             explained.clear();
         }
     }

@@ -29,10 +29,15 @@ public record InternalClient(Path socket, String program) {
      * @throws IOException if no daemon listens, or it does not answer in time
      */
     public Optional<InternalReply> ask(InternalRequest request) throws IOException, RefusedException {
+        return ask(request, ANSWER_LIMIT);
+    }
+
+    /** The same with a time limit for the answer. */
+    public Optional<InternalReply> ask(InternalRequest request, Duration limit) throws IOException, RefusedException {
         var client = FrameClient.local(socket, InternalProtocol.MESSAGES, Hello.of(program),
                 FrameClient.Listener.none());
         try {
-            return Optional.of(client.call(request, ANSWER_LIMIT));
+            return Optional.of(client.call(request, limit));
         } catch (RefusedException refused) {
             if (!refused.refused().code().equals(InternalProtocol.UNKNOWN.code())) {
                 throw refused;

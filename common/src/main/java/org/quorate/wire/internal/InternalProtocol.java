@@ -14,8 +14,23 @@ public final class InternalProtocol {
     public static final int FIRST = 0x8000;
     /** All internal messages. There are no events: a client that waits for something asks, and is answered late. */
     public static final Protocol<InternalRequest, InternalReply, Void> MESSAGES = new Protocol<>(
-            new Messages<InternalRequest>().with(FIRST, InternalRequest.ExclusionsQuery.class),
-            new Messages<InternalReply>().with(FIRST, InternalReply.Exclusions.class),
+            new Messages<InternalRequest>()
+                    .with(FIRST, InternalRequest.ExclusionsQuery.class)
+                    .with(FIRST + 1, InternalRequest.ProbesQuery.class)
+                    .with(FIRST + 2, InternalRequest.OwnProbesQuery.class)
+                    .with(FIRST + 3, InternalRequest.WatchdogQuery.class)
+                    .with(FIRST + 4, InternalRequest.FenceTestsQuery.class)
+                    .with(FIRST + 5, InternalRequest.TestFencing.class)
+                    .with(FIRST + 6, InternalRequest.FencingTested.class)
+                    .with(FIRST + 7, InternalRequest.FactsQuery.class),
+            new Messages<InternalReply>()
+                    .with(FIRST, InternalReply.Exclusions.class)
+                    .with(FIRST + 1, InternalReply.Probes.class)
+                    .with(FIRST + 2, InternalReply.OwnProbes.class)
+                    .with(FIRST + 3, InternalReply.Watchdog.class)
+                    .with(FIRST + 4, InternalReply.FenceTests.class)
+                    .with(FIRST + 5, InternalReply.Untested.class)
+                    .with(FIRST + 6, InternalReply.Facts.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */
     public static final Refused UNKNOWN = new Refused("ENOTSUP", "this daemon does not know the request",

@@ -1,11 +1,35 @@
 package org.quorate.wire.internal;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.quorate.api.ccs.NodeState;
 import org.quorate.api.cman.CmanReply;
 
 /** The reply to an {@link InternalRequest}. */
 public sealed interface InternalReply {
+    /** The probes of each member whose ccsd takes part. */
+    record Probes(List<MemberProbes> members) implements InternalReply {
+        public Probes {
+            members = List.copyOf(members);
+        }
+    }
+
+    /** One member's probes, and the state of its cluster.conf. */
+    record OwnProbes(NodeState state, MemberProbes probes) implements InternalReply {}
+
+    /** Why the configured watchdog cannot be used; empty if it can, or none is configured. */
+    record Watchdog(String problem) implements InternalReply {}
+
+    /** When fenced has tested the devices, as {@link MemberProbes#fenceTestedMillis}. */
+    record FenceTests(long testedMillis) implements InternalReply {}
+
+    /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
+    record Untested(Map<String, String> why) implements InternalReply {}
+
+    /** What rgmanager knows; nothing while the managers have not agreed. */
+    record Facts(ServiceFacts facts) implements InternalReply {}
+
     /** The nodes that an override has left out, and those that one would leave out now; at most one of each stage. */
     record Exclusions(List<Exclusion> all) implements InternalReply {
         /** No override is a risk, or cmand is too old to tell. */

@@ -1,11 +1,40 @@
 package org.quorate.wire.internal;
 
+import java.util.List;
 import org.quorate.api.rgmanager.ServiceOrder;
 
 /** A request that is no API. A daemon takes it on the same sockets as the requests of its own protocol. */
 public sealed interface InternalRequest {
     /** Asks cmand for {@link InternalReply.Exclusions}. */
     record ExclusionsQuery() implements InternalRequest {}
+
+    /** Asks ccsd for {@link InternalReply.Probes}. A member that takes longer than the limit is unchecked. */
+    record ProbesQuery(long limitMillis) implements InternalRequest {}
+
+    /** Asks another node's ccsd for {@link InternalReply.OwnProbes}. */
+    record OwnProbesQuery(long limitMillis) implements InternalRequest {}
+
+    /** Asks cmand for {@link InternalReply.Watchdog}. */
+    record WatchdogQuery() implements InternalRequest {}
+
+    /** Asks fenced for {@link InternalReply.FenceTests}. */
+    record FenceTestsQuery() implements InternalRequest {}
+
+    /**
+     * Has the fence devices tested now, and is answered with {@link InternalReply.Untested} after that. fenced tests
+     * them from its node, and so does a ccsd that another node asks. The local ccsd has all members do it in turn.
+     */
+    record TestFencing() implements InternalRequest {}
+
+    /** Tells fenced the results of another program's test, and is answered with {@link InternalReply.FenceTests}. */
+    record FencingTested(List<DeviceAnswer> answers) implements InternalRequest {
+        public FencingTested {
+            answers = List.copyOf(answers);
+        }
+    }
+
+    /** Asks rgmanager for {@link InternalReply.Facts}. */
+    record FactsQuery() implements InternalRequest {}
 
     /** An order of the client library for rgmanager. It travels by its own number, and gets an ordinary reply. */
     record Order(ServiceOrder order) implements InternalRequest {}

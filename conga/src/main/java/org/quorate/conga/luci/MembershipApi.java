@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.config.edit.ClusterDefaults;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.conga.client.RicciClient;
@@ -125,14 +126,10 @@ final class MembershipApi {
                 edit.append(edit.root().child("clusternodes").orElseThrow(),
                         NewElement.of("clusternode").with("name", node).with("nodeid", String.valueOf(++id)));
             }
-            edit.set(edit.root().child("rm").orElseThrow(), "keep_orders", "1");
-            var cman = edit.root().child("cman").orElseThrow();
-            if (id == 2) {
-                edit.set(cman, "two_node", "1");
-                edit.set(cman, "expected_votes", "1");
-            }
-            if (!wanted.transport().isEmpty()) {
-                edit.set(cman, "transport", wanted.transport());
+            String transport = wanted.transport().isEmpty() ? ClusterDefaults.TRANSPORT : wanted.transport();
+            for (var section : List.of(ClusterDefaults.cman(transport, id, false), ClusterDefaults.rm())) {
+                var present = edit.root().child(section.name()).orElseThrow();
+                section.attributes().forEach(one -> edit.set(present, one.name(), one.value()));
             }
         });
         Finding.requireNoError(Finding.of(ClusterValidation.of(config.parse())));

@@ -23,7 +23,9 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.AgentMetadata;
 import org.quorate.fencing.DeviceCheck;
+import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.fencing.TestReport;
 import org.quorate.metadata.AgentDescription;
 import org.quorate.system.Paths;
 
@@ -111,14 +113,17 @@ public final class NodeAgents {
         var scrub = scrubber(config);
         var answers = new ArrayList<Power>();
         var cluster = ClusterConfig.read(config.bytes()).orRefuse("cluster.conf");
-        for (var node : cluster.nodes()) {
+        var tested = new TestReport();
+        for (var node : ReservationKey.complete(cluster)) {
             for (var device : node.methods().stream().flatMap(method -> method.devices().stream())
                     .filter(one -> one.name().equals(test.device())).toList()) {
                 var answer = new StatusCheck(fence, node.name()).ask(device);
+                tested.add(node.name(), answer);
                 answers.add(new Power(node.name(), answer.state().name().toLowerCase(Locale.ROOT),
                         scrub.apply(answer.why())));
             }
         }
+        tested.send(paths, "ricci");
         if (answers.isEmpty()) {
             var device = cluster.fenceDevices().stream().filter(one -> one.name().equals(test.device())).findFirst()
                     .orElseThrow(() -> ApiException.notFound("fence device " + test.device()));

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Health;
+import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
 import org.quorate.health.Survey;
@@ -38,11 +40,28 @@ final class Metrics {
                         label("owner", one.owner())), _ -> 1);
         out.gauges("service_restarts", "Restarts by recovery.", status.services(), service,
                 ClusterStatus.Service::restarts);
-        out.gauges("instance_state", "The state of a service's instance on a node, as a label.", status.instances(),
-                one -> String.join(",", label("service", one.service()), label("node", one.node()),
-                        label("state", one.state())), _ -> 1);
+        out.instances(status.instances());
+        out.gauges("fence_tested_timestamp_seconds", "When the oldest of the latest tests of fence devices was made.",
+                Stream.of(status.evidence().fenceTestedMs()).filter(ms -> ms > 0).toList(), _ -> "", ms -> ms / 1000);
         out.health(Health.of(Survey.local(status.view())));
         return out.text.toString();
+    }
+
+    private void instances(List<ClusterStatus.Instance> all) {
+        Function<ClusterStatus.Instance, String> where =
+                one -> label("service", one.service()) + "," + label("node", one.node());
+        gauges("instance_state", "The state of a service's instance on a node, as a label.", all,
+                one -> where.apply(one) + "," + label("state", one.state()), _ -> 1);
+        gauges("instance_role", "The role of an instance in a service with a primary, as a label.",
+                all.stream().filter(one -> !one.role().isEmpty()).toList(),
+                one -> where.apply(one) + "," + label("role", one.role()), _ -> 1);
+        gauges("instance_score", "The promotion score of an instance.",
+                all.stream().filter(one -> !one.score().isEmpty()).toList(), where, one -> Long.parseLong(one.score()));
+        gauges("instance_can_take_over", "Whether a replica could be promoted now.",
+                all.stream().filter(one -> one.role().equals("replica")).toList(), where,
+                one -> bit(one.canTakeOver()));
+        gauges("instance_lag_bytes", "How far a replica is behind its primary.",
+                all.stream().filter(one -> one.lagBytes() >= 0).toList(), where, ClusterStatus.Instance::lagBytes);
     }
 
     private void health(Health health) {
@@ -56,7 +75,13 @@ final class Metrics {
         gauges("problems_of_kind", "The number of problems of each kind, also if it is 0.",
                 List.of(ProblemKind.values()),
                 kind -> label("kind", kind.text()) + "," + label("severity", kind.severity().text()),
-                kind -> (int) health.problems().stream().filter(one -> one.kind().equals(kind.text())).count());
+                kind -> health.problems().stream().filter(one -> one.kind().equals(kind.text()) && !one.accepted())
+                        .count());
+        var ends = new TreeMap<String, Long>();
+        health.problems().stream().filter(HealthProblem::accepted).forEach(one -> ends.merge(
+                label("kind", one.kind()) + "," + label("subject", one.subject()), one.acceptedUntilMs(), Math::min));
+        gauges("accepted_until_timestamp_seconds", "When the acceptance of a present warning ends.",
+                List.copyOf(ends.keySet()), labels -> labels, labels -> ends.get(labels) / 1000);
     }
 
     private void links(List<CmanReply.Node> nodes) {
@@ -73,10 +98,11 @@ final class Metrics {
         head(name, help).append("quorate_" + name + " " + value + "\n");
     }
 
-    private <T> void gauges(String name, String help, List<T> all, Function<T, String> labels, ToIntFunction<T> value) {
+    private <T> void gauges(String name, String help, List<T> all, Function<T, String> labels,
+            ToLongFunction<T> value) {
         head(name, help);
         for (T one : all) {
-            text.append("quorate_" + name + "{" + labels.apply(one) + "} " + value.applyAsInt(one) + "\n");
+            text.append("quorate_" + name + "{" + labels.apply(one) + "} " + value.applyAsLong(one) + "\n");
         }
     }
 

@@ -8,10 +8,12 @@ import org.quorate.conga.client.RicciClient;
 
 class MembershipApiTest {
     @Test
-    void aNewClusterKeepsOrdersOverAFullStop() {
+    void aNewClusterHasTheSettingsOfQuorateSetup() {
         var agents = new TreeMap<String, RicciClient.Address>();
         agents.put("n1", null);
         var config = MembershipApi.initial(new MembershipApi.NewCluster("shop", "", true, false, false, agents));
         assertThat(config.root().child("rm").orElseThrow().attribute("keep_orders")).hasValue("1");
+        assertThat(config.root().child("rm").orElseThrow().attribute("stop_failure")).hasValue("fence");
+        assertThat(config.root().child("cman").orElseThrow().attribute("transport")).hasValue("udpu");
     }
 }

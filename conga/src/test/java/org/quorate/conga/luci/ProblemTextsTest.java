@@ -12,6 +12,7 @@ import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
+import org.quorate.health.Remedy;
 import org.quorate.health.Survey;
 
 class ProblemTextsTest {
@@ -20,6 +21,7 @@ class ProblemTextsTest {
         Map<?, ?> chinese = Json.load(Path.of("web/src/zh/problems.json"), Map.class).orElseThrow();
         assertThat(ProblemKind.values()).allMatch(kind -> chinese.containsKey("problem." + kind.text())
                 && chinese.containsKey("remedy." + kind.text()));
+        assertThat(Remedy.values()).allMatch(remedy -> chinese.containsKey("remedy." + remedy.text()));
     }
 
     @Test

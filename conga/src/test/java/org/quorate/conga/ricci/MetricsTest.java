@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
@@ -39,6 +41,23 @@ class MetricsTest {
     }
 
     @Test
+    void showsReplicasAndAcceptedWarnings() {
+        var status = new NodeStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0), List.of(), true, true,
+                List.of(), List.of(), List.of(new ClusterStatus.Instance("db", "n1", "replica", "-1", "", "replica",
+                        false, 5_000_000_000L)),
+                new Evidence(List.of(), Map.of(), List.of(), List.of(),
+                        List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000));
+        assertThat(Metrics.of(status, List.of()).lines()).contains(
+                "quorate_instance_role{service=\"db\",node=\"n1\",role=\"replica\"} 1",
+                "quorate_instance_score{service=\"db\",node=\"n1\"} -1",
+                "quorate_instance_can_take_over{service=\"db\",node=\"n1\"} 0",
+                "quorate_instance_lag_bytes{service=\"db\",node=\"n1\"} 5000000000",
+                "quorate_fence_tested_timestamp_seconds{} 7", "quorate_health{verdict=\"well\"} 1",
+                "quorate_problems_of_kind{kind=\"locked\",severity=\"warning\"} 0",
+                "quorate_accepted_until_timestamp_seconds{kind=\"locked\",subject=\"\"} 9");
+    }
+
+    @Test
     void countsEveryKindOfProblem() {
         assertThat(Metrics.of(STATUS, List.of()).lines().filter(line -> line.startsWith("quorate_problems_of_kind{")))
                 .hasSameSizeAs(ProblemKind.values()).filteredOn(line -> !line.endsWith(" 0"))
@@ -50,6 +69,7 @@ class MetricsTest {
         var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP))));
         assertThat(names(Files.readString(Path.of("../docs/monitoring.md")))).isEqualTo(names);
         assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
+        assertThat(names(Files.readString(Path.of("../docs/grafana.json")))).isSubsetOf(names);
     }
 
     private static Set<String> names(String text) {

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeName;
@@ -32,13 +34,16 @@ import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
+import org.quorate.fencing.TestReport;
+import org.quorate.wire.internal.DeviceAnswer;
+import org.quorate.wire.internal.MemberProbes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Routine tests of whether this node could fence the others: when it enters the fence domain, after each change of
- * cluster.conf, when a node joins, and every hour; sooner after a failure. Devices are asked one after the other, as
- * many allow one login only.
+ * cluster.conf, when a node joins, and every hour; sooner after a failure, or on request. Devices are asked one after
+ * the other, as many allow one login only.
  */
 public final class DeviceChecks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceChecks.class);
@@ -49,6 +54,9 @@ public final class DeviceChecks implements Closeable {
     private static final Duration APART = Duration.ofSeconds(2);
     /** A device that another node is logged in to is not broken. */
     private static final Duration ONCE_MORE_AFTER = Duration.ofSeconds(5);
+
+    private static final String GIVES_WAY = "the devices are needed to fence a node";
+    private static final String NOT_IN_DOMAIN = "it is not in the fence domain";
 
     private final AgentCatalogue catalogue;
     private final Supplier<ClusterConfig> config;
@@ -62,6 +70,13 @@ public final class DeviceChecks implements Closeable {
     private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
     /** For each node, the devices that failed its latest check. */
     private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
+    /** For each node, the wall-clock time of its latest check with the configuration in force. */
+    private final Map<String, Long> tested = new ConcurrentHashMap<>();
+    /** The round that somebody waits for. It ends with the reason why it was not made, or with an empty text. */
+    private final AtomicReference<CompletableFuture<String>> awaited =
+            new AtomicReference<>(CompletableFuture.completedFuture(""));
+    /** Whether the current epoch has victims, for whom the devices are needed. */
+    private volatile boolean needed;
     /** The nodes that the next round checks; each stays until its check is complete. */
     private final Set<String> owed = ConcurrentHashMap.newKeySet();
     /** What the latest round found wrong in cluster.conf. */
@@ -89,8 +104,46 @@ public final class DeviceChecks implements Closeable {
 
     /** Begins a round over all nodes soon, and others after it. */
     public void begin() {
+        tested.clear();
         oweAll();
         beginSoon();
+    }
+
+    /** Begins a round over all nodes at once. The result says why it was not made; it is empty if it was. */
+    public CompletableFuture<String> testNow() {
+        if (needed || running.get() == null) {
+            return CompletableFuture.completedFuture(needed ? GIVES_WAY : NOT_IN_DOMAIN);
+        }
+        oweAll();
+        var round = awaited.updateAndGet(last -> last.isDone() ? new CompletableFuture<>() : last);
+        begin(Duration.ZERO);
+        return round;
+    }
+
+    /** Takes the answers of another program's test as its own, and tries a device that has failed again soon. */
+    public void reported(List<DeviceAnswer> all) {
+        if (running.get() == null) {
+            return;
+        }
+        boolean wasWell = failed().isEmpty();
+        for (var node : ReservationKey.complete(config.get())) {
+            var answers = TestReport.about(node, all);
+            boolean complete = answers.stream().map(Answer::device).toList().containsAll(TestReport.plugsOf(node));
+            // "Off" is right for all hypervisors but one, so it can be judged only beside all other answers.
+            keepFailures(node.name(), answers.stream().filter(one -> complete || one.state() != State.OFF).toList(),
+                    complete, members.contains(new NodeName(node.name())));
+        }
+        if (wasWell && !failed().isEmpty() && owed.isEmpty() && !needed) {
+            oweAll();
+            begin(FIRST_RETRY);
+        }
+    }
+
+    /** As {@link MemberProbes#fenceTestedMillis}. */
+    public long testedMillis() {
+        return config.get().nodes().stream()
+                .filter(node -> node.id() != self && node.methods().stream().anyMatch(FenceMethod::isAutomatic))
+                .mapToLong(node -> tested.getOrDefault(node.name(), 0L)).min().orElse(MemberProbes.NO_DEVICES);
     }
 
     private void oweAll() {
@@ -104,6 +157,7 @@ public final class DeviceChecks implements Closeable {
 
     /** Ends a round at once, since a device is needed; the next one comes in its time. */
     public void giveWay() {
+        awaited.get().complete(GIVES_WAY);
         if (running.get() != null) {
             postponed = true;
             begin(EVERY);
@@ -116,6 +170,7 @@ public final class DeviceChecks implements Closeable {
         var joined = unfenced.stream()
                 .filter(member -> member.id().number() != self && !members.contains(member.name())).toList();
         members = unfenced.stream().map(Member::name).toList();
+        needed = !epoch.victims().isEmpty();
         joined.forEach(member -> owed.add(member.name().name()));
         postponed |= !joined.isEmpty();
         if (postponed && !owed.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
@@ -162,12 +217,18 @@ public final class DeviceChecks implements Closeable {
         var others = ReservationKey.complete(cluster).stream().filter(node -> node.id() != self).toList();
         var names = others.stream().map(NodeConfig::name).toList();
         owed.retainAll(names);
-        failed.keySet().retainAll(names);
+        failed.keySet().retainAll(cluster.nodeNames());
         cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
         for (var node : others) {
             if (owed.contains(node.name())) {
                 check(node);
+                tested.put(node.name(), System.currentTimeMillis());
                 owed.remove(node.name());
+            }
+        }
+        for (var node : ReservationKey.complete(cluster)) {
+            if (node.id() == self && !failed.getOrDefault(node.name(), List.of()).isEmpty()) {
+                checkOwn(node);
             }
         }
         then.accept(new DevicesChecked(new TreeMap<>(cutsWithin)));
@@ -177,6 +238,18 @@ public final class DeviceChecks implements Closeable {
         if (isNews("cluster.conf", findings.toString())) {
             findings.forEach(this::error);
         }
+        if (owed.isEmpty()) {
+            awaited.get().complete("");
+        }
+    }
+
+    /** A node does not fence itself. It tests its own devices only to end a failure that a program has reported. */
+    private void checkOwn(NodeConfig node) throws InterruptedException {
+        var all = new ArrayList<Answer>();
+        for (var method : node.methods()) {
+            all.addAll(ask(node, method));
+        }
+        keepFailures(node.name(), all, true, true);
     }
 
     private void check(NodeConfig node) throws InterruptedException {
@@ -205,17 +278,21 @@ public final class DeviceChecks implements Closeable {
         if (member) {
             sayCalledOff(name, all);
         }
-        keepFailures(node.name(), all, member && StatusCheck.deniesRunning(all));
+        keepFailures(node.name(), all, true, member);
     }
 
-    private void keepFailures(String node, List<Answer> answers, boolean denied) {
+    /** Unless the answers are those of all of the node's devices, the failures of the others stay. */
+    private synchronized void keepFailures(String node, List<Answer> answers, boolean complete, boolean member) {
         var before = failed.getOrDefault(node, List.of());
+        boolean denied = member && StatusCheck.deniesRunning(answers);
         long now = System.currentTimeMillis();
-        failed.put(node, answers.stream()
+        var others = before.stream().filter(old -> !complete
+                && answers.stream().noneMatch(answer -> answer.device().name().equals(old.device())));
+        failed.put(node, Stream.concat(others, answers.stream()
                 .filter(answer -> answer.state() == State.UNKNOWN || denied && answer.state() == State.OFF)
                 .map(answer -> new FenceReply.FailedCheck(node, answer.device().name(), answer.isKnown(), answer.why(),
                         before.stream().filter(old -> old.device().equals(answer.device().name()))
-                                .mapToLong(FenceReply.FailedCheck::sinceMillis).min().orElse(now)))
+                                .mapToLong(FenceReply.FailedCheck::sinceMillis).min().orElse(now))))
                 .distinct().toList());
     }
 
@@ -233,7 +310,10 @@ public final class DeviceChecks implements Closeable {
     private List<Answer> ask(NodeConfig node, FenceMethod method) throws InterruptedException {
         var answers = new StatusCheck(catalogue, node.name()).ask(method);
         boolean member = members.contains(new NodeName(node.name()));
-        if (answers.stream().anyMatch(one -> one.state() == State.UNKNOWN || member && one.state() == State.OFF)) {
+        // On request the members take turns, and somebody waits.
+        boolean mayBeBusy = awaited.get().isDone();
+        if (answers.stream().anyMatch(one -> mayBeBusy && one.state() == State.UNKNOWN
+                || member && one.state() == State.OFF)) {
             Thread.sleep(ONCE_MORE_AFTER);
             return new StatusCheck(catalogue, node.name()).ask(method);
         }
@@ -300,7 +380,9 @@ public final class DeviceChecks implements Closeable {
     /** Ends all of it; {@link #begin} begins anew. */
     @Override
     public void close() {
+        awaited.get().complete(NOT_IN_DOMAIN);
         failed.clear();
+        tested.clear();
         faults = List.of();
         var last = running.getAndSet(null);
         if (last != null) {

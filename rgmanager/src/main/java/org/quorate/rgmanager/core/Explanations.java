@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -27,6 +26,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.StartBlocker;
+import org.quorate.wire.internal.TypedDecision;
 
 /** Why a service is where it is, for those who ask. */
 final class Explanations {
@@ -45,7 +45,7 @@ final class Explanations {
         var nodes = Suitability.ofAll(service, List.copyOf(context.configuration().nodes().keySet()), context).stream()
                 .map(this::node).toList();
         return new Explanation(record, context.agreed(), context.records().locked(), policy(), nodes,
-                context.history().of(service), waitsFor(), resources());
+                context.history().of(service).stream().map(TypedDecision::shown).toList(), waitsFor(), resources());
     }
 
     private List<Explanation.Resource> resources() {
@@ -138,8 +138,8 @@ final class Explanations {
     /** They are counted where it runs; what others know of that is what came with the last decision there. */
     private int restarts(Threshold here) {
         int at = latestOwner();
-        Optional<Decision> last = context.history().of(service).reversed().stream().filter(d -> d.node() == at)
+        var last = context.history().of(service).reversed().stream().filter(d -> d.node() == at)
                 .findFirst();
-        return at == context.self() ? here.count(context.now()) : last.map(Decision::restarts).orElse(0);
+        return at == context.self() ? here.count(context.now()) : last.map(TypedDecision::restarts).orElse(0);
     }
 }

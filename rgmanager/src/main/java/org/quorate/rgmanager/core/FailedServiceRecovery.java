@@ -96,6 +96,6 @@ final class FailedServiceRecovery {
         String why = context.nameOf(record.lastOwner()) + ", where it failed, is fenced"
                 + (byPolicy ? "; recovery policy disable" : "");
         context.tell(new GroupMessage.Write(next, written.version() + 1, intent == Intent.RUN, false,
-                new Decisions(context).of(record, next, ServiceRequest.STOP, why)));
+                new Decisions(context).of(record, next, byPolicy ? ServiceRequest.STOP : ServiceRequest.DISABLE, why)));
     }
 }

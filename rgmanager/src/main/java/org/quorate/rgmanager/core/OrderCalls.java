@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The {@link OrderCall}s that the group delivers: what every member does about one, and the answer of one member. */
 final class OrderCalls {
@@ -146,7 +147,8 @@ final class OrderCalls {
     }
 
     private Answer done(GroupMessage.Ask ask, String what, String warning) {
-        new Decisions(context).tell(ask.service(), what, ask.why());
+        boolean resets = ask.orders().getFirst().kind() == Kind.RESET_FAILURES;
+        new Decisions(context).tell(ask.service(), resets ? DecisionKind.RESET : DecisionKind.OTHER, what, ask.why());
         return new Answer(ServiceResult.SUCCESS, context.record(ask.service()).owner(), warning);
     }
 }

@@ -123,6 +123,8 @@ public final class Services {
             case ServicesEvent.AgentEnded ended -> agentEnded(ended);
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
             case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
+            case ServicesEvent.FactsAsked(long client) ->
+                    context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
             case ServicesEvent.EffectAsked(long client, var other) -> router.effectAsked(client, other);
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
             case ServicesEvent.Configured(var configuration) -> configure(configuration);

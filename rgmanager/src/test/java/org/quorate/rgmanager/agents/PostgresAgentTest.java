@@ -37,6 +37,7 @@ class PostgresAgentTest {
         create(3, "on").form();
         a.sql("insert into t values (1)");
         assertThat(a.call("status", Map.of()).status()).isEqualTo(8);
+        assertThat(b.lag()).matches("[0-9]+");
 
         a.succeeds("demote");
         cluster.promote(b);

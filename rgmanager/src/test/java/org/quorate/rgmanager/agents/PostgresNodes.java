@@ -226,6 +226,10 @@ final class PostgresNodes implements AutoCloseable {
             return attributes.getOrDefault(new Key(name, "note-db", false), "");
         }
 
+        String lag() {
+            return attributes.getOrDefault(new Key(name, "lag-db", false), "");
+        }
+
         int score() {
             return Integer.parseInt(attributes.getOrDefault(new Key(name, "master-db", false), "-1"));
         }

@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** Some nodes with their managers, a lock service, fencing and agents, all on virtual time and from one seed. */
 public final class World {
@@ -35,6 +36,7 @@ public final class World {
     /** What {@link #configurations} supplies, for the world's own checks. Each manager reads a copy of its own. */
     private ServiceConfiguration inForce;
     private long clients;
+    private ServiceFacts facts;
     final SimulatedMembership membership;
     final LockService locks;
     final SimulatedDatabases databases;
@@ -150,6 +152,11 @@ public final class World {
         return client;
     }
 
+    ServiceFacts facts(Node node) {
+        node.tell(new ServicesEvent.FactsAsked(++clients));
+        return facts;
+    }
+
     /** The administrator has seen to it that nothing is left of a service. */
     void cleanUp(ServiceName service) {
         nodes.values().forEach(n -> n.running.remove(service));
@@ -223,6 +230,7 @@ public final class World {
             });
             case ServicesEffect.RecordKeepers(long epoch, var keepers) ->
                     node.at(time.soon(3), () -> membership.record(epoch, keepers));
+            case ServicesEffect.AnswerFacts answer -> facts = answer.facts();
             case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));
             case ServicesEffect.Say say -> {

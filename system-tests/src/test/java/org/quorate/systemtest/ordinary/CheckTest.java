@@ -95,8 +95,10 @@ class CheckTest {
     void anyUserSeesTheStatusAndChangesNothing() {
         for (String command : List.of("clustat -x", "clustat -Q", "cman_tool status", "cman_tool nodes -a -f",
                 "quorate check -v", "quorate check --if-down node" + owner().number())) {
-            assertThat(Cluster.asNobody(owner(), command)).isEqualTo(new Output(0,
-                    owner().run("sh", "-c", command).out(), ""));
+            // The age of the tests moves on between two runs.
+            String timeless = "out=$(" + command + ") && echo \"$out\" | sed 's/; fence devices.*//'";
+            assertThat(Cluster.asNobody(owner(), timeless)).isEqualTo(new Output(0,
+                    owner().run("sh", "-c", timeless).out(), ""));
         }
         for (String command : List.of("clusvcadm -d shop", "cman_tool expected -e 2", "cman_tool leave force",
                 "fence_tool leave", "ccs_config_dump")) {

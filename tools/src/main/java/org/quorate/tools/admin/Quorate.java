@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.quorate.cli.GarbledArguments;
 import org.quorate.system.Version;
+import org.quorate.tools.admin.check.AcceptCommand;
 import org.quorate.tools.admin.check.CheckCommand;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
@@ -18,8 +19,8 @@ import picocli.CommandLine.ScopeType;
 /** {@code quorate}: tasks that span all nodes. quorate(8). */
 @Command(name = "quorate", versionProvider = Quorate.VersionLine.class, mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT, description = "Sets up a cluster, checks it, reports on it, or shows a failover.",
-        subcommands = {SetupCommand.class, CheckCommand.class, ReportCommand.class, DemoCommand.class,
-            AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
+        subcommands = {SetupCommand.class, CheckCommand.class, AcceptCommand.class, ReportCommand.class,
+            DemoCommand.class, AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
 public final class Quorate {
     private Quorate() {}
 

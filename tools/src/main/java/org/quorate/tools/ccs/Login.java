@@ -9,14 +9,14 @@ import java.util.Optional;
  * The person behind a command that runs as root: the login that the kernel keeps through su and sudo, and where there
  * is none what sudo says. For the history; root could say anything.
  */
-final class Login {
+public final class Login {
     /** What the kernel writes where nobody has logged in, as in a container or at boot. */
     private static final String NOBODY = "4294967295";
 
     private Login() {}
 
     /** The login's name; its number where that has none; empty where nothing is known. */
-    static String ofCaller() {
+    public static String ofCaller() {
         return of(Path.of("/proc/self/loginuid"), Path.of("/etc/passwd"),
                 Optional.ofNullable(System.getenv("SUDO_USER")));
     }

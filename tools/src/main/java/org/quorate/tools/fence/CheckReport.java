@@ -13,6 +13,7 @@ import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
+import org.quorate.fencing.TestReport;
 
 /** Tries the fence devices of all nodes and says what came out, to a person and for a log file. */
 public final class CheckReport {
@@ -21,6 +22,7 @@ public final class CheckReport {
     private final PrintStream out;
     private final boolean verbose;
     private final boolean detailed;
+    private final TestReport tested = new TestReport();
     private final List<String> lines = new ArrayList<>();
     /** Node and method of each that does not work. */
     private final List<String> failed = new ArrayList<>();
@@ -46,6 +48,11 @@ public final class CheckReport {
     /** What was said. */
     public List<String> lines() {
         return List.copyOf(lines);
+    }
+
+    /** The devices' answers, for fenced. */
+    public TestReport tested() {
+        return tested;
     }
 
     /** The result in one line. */
@@ -87,6 +94,7 @@ public final class CheckReport {
                 say("Testing " + node.name() + " method " + (byMethod.size() + 1) + " status");
             }
             byMethod.add(new StatusCheck(catalogue, node.name()).ask(method));
+            byMethod.getLast().forEach(answer -> tested.add(node.name(), answer));
         }
         // With one method for each hypervisor, all but one are right to say "off".
         boolean denied = member && StatusCheck.deniesRunning(byMethod.stream().flatMap(List::stream).toList());

@@ -230,6 +230,11 @@ public final class WatchdogGuard {
         return starving;
     }
 
+    /** Why the device last failed; empty once it has passed a test. */
+    public String problem() {
+        return problem;
+    }
+
     /** What is wrong with the watchdog, worded to follow "Waiting for:". */
     public Optional<String> describe() {
         return Optional.of(problem).filter(text -> !text.isEmpty())

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.wire.internal.TypedDecision;
 
 /**
  * The last decisions about each service. Managers tell each other, so that a decision outlives the node that took it;
@@ -18,7 +18,7 @@ public final class DecisionHistory {
     public static final int KEPT = 10;
 
     /** The latest decisions about each service: at least one, at most {@link #KEPT}. */
-    private final SortedMap<ServiceName, SortedSet<Decision>> decisions = new TreeMap<>();
+    private final SortedMap<ServiceName, SortedSet<TypedDecision>> decisions = new TreeMap<>();
     /** The highest decision number of each service; at least that of any in {@link #decisions}. */
     private final SortedMap<ServiceName, Long> numbers = new TreeMap<>();
 
@@ -39,8 +39,8 @@ public final class DecisionHistory {
     }
 
     /** Something was decided here or elsewhere; what is known already is not kept twice. */
-    public void add(ServiceName service, Collection<Decision> more) {
-        for (Decision decision : more) {
+    public void add(ServiceName service, Collection<TypedDecision> more) {
+        for (TypedDecision decision : more) {
             var known = decisions.computeIfAbsent(service, _ -> new TreeSet<>());
             known.add(decision);
             if (known.size() > KEPT) {
@@ -51,7 +51,7 @@ public final class DecisionHistory {
     }
 
     /** The last decisions about a service, the newest last. */
-    public List<Decision> of(ServiceName service) {
+    public List<TypedDecision> of(ServiceName service) {
         return List.copyOf(decisions.getOrDefault(service, new TreeSet<>()));
     }
 

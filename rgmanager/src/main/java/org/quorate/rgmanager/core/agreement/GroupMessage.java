@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -14,6 +13,7 @@ import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.plan.PlanCall;
+import org.quorate.wire.internal.TypedDecision;
 
 /** An ordered message between rgmanagers, delivered within one epoch. */
 public sealed interface GroupMessage {
@@ -60,11 +60,11 @@ public sealed interface GroupMessage {
      * @param event     whether services that depend on this one are to be looked at
      * @param forChange whether it is stopped for a change of cluster.conf, or freed when that is in use; release 0.3.0
      *                  disables it meanwhile
-     * @param decided   what was decided with it, for display
+     * @param decided   what was decided with it, for display and for the verdict
      * @param intent    the purpose of the write
      * @param failedStart whether it says that the start has failed; the service stays starting until its stop begins
      */
-    record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided,
+    record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<TypedDecision> decided,
             Intent intent, boolean failedStart) implements GroupMessage {
         public Write {
             decided = decided == null ? List.of() : List.copyOf(decided);
@@ -72,13 +72,14 @@ public sealed interface GroupMessage {
         }
 
         /** A write that tells of no failed start. */
-        public Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided,
-                Intent intent) {
+        public Write(ServiceRecord record, long version, boolean event, boolean forChange,
+                List<TypedDecision> decided, Intent intent) {
             this(record, version, event, forChange, decided, intent, false);
         }
 
         /** A write that no administrator asked for. */
-        public Write(ServiceRecord record, long version, boolean event, boolean forChange, List<Decision> decided) {
+        public Write(ServiceRecord record, long version, boolean event, boolean forChange,
+                List<TypedDecision> decided) {
             this(record, version, event, forChange, decided, Intent.RUN);
         }
 
@@ -104,12 +105,12 @@ public sealed interface GroupMessage {
     }
 
     /**
-     * Something was decided about a service, perhaps a while ago. For display only.
+     * Something was decided about a service, perhaps a while ago. No manager acts on it.
      *
      * @param number that of the last decision about it
      * @param last   the decisions
      */
-    record Decided(ServiceName service, long number, List<Decision> last) implements GroupMessage {
+    record Decided(ServiceName service, long number, List<TypedDecision> last) implements GroupMessage {
         public Decided {
             last = last == null ? List.of() : List.copyOf(last);
         }

@@ -53,6 +53,11 @@ public final class AttributeNames {
         return "master-" + resource;
     }
 
+    /** How many bytes the node's replica is behind the primary. */
+    public static String lag(String resource) {
+        return "lag-" + resource;
+    }
+
     /** An agent's text for the instance's row in clustat. */
     public static String note(String resource) {
         return "note-" + resource;

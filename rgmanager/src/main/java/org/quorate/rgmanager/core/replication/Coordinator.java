@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DecisionKind;
 
 /** Decides when one service gets its next plan, and with which goal. It acts only on the coordinating manager. */
 final class Coordinator {
@@ -189,7 +190,7 @@ final class Coordinator {
             return;
         }
         String why = goal.why().isEmpty() ? planner.why(plan) : goal.why();
-        new Decisions(context).tell(instances.service(), plan.words(context::nameOf), why);
+        new Decisions(context).tell(instances.service(), kindOf(goal), plan.words(context::nameOf), why);
         var order = new PlanRun.Order(goal.primary() == Goal.Primary.ENDS, vouched, why);
         run = Optional.of(new PlanRun(instances, peers, plan, order, new PlanRun.Listener() {
             @Override
@@ -213,6 +214,14 @@ final class Coordinator {
             }
         }));
         run.get().next();
+    }
+
+    /** A service ends by an administrator's request, or else by its recovery policy. */
+    private DecisionKind kindOf(Goal goal) {
+        if (goal.primary() != Goal.Primary.ENDS) {
+            return DecisionKind.OTHER;
+        }
+        return requests.isBusy() ? DecisionKind.DISABLE : DecisionKind.GIVE_UP;
     }
 
     private void failed(Plan.Step step, int node, Answer answer) {

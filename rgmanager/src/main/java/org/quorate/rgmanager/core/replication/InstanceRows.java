@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.rule.OcfRule;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** The instances of one service as people and agents see them. */
 record InstanceRows(Instances instances) {
@@ -25,6 +26,20 @@ record InstanceRows(Instances instances) {
         var configuration = context().configuration();
         return instances.nodes(node -> configuration.allows(instances.service(), node) || instances.mayRun(node))
                 .stream().map(this::on).toList();
+    }
+
+    /** Those of them that are replicas. */
+    Stream<ServiceFacts.Replica> replicas() {
+        return instances.nodes(node -> state(node).equals("replica")).stream().map(node -> new ServiceFacts.Replica(
+                instances.service(), node, instances.againstPromotion(node).isEmpty(), lag(node)));
+    }
+
+    /** Without a primary, nothing keeps the agent's value up to date. */
+    private long lag(int node) {
+        return resources(node).filter(_ -> instances.head().is(STARTED))
+                .flatMap(use -> context().attribute(node, AttributeNames.lag(use.resource().name())).stream())
+                .filter(text -> text.matches("[0-9]{1,18}")).mapToLong(Long::parseLong).max()
+                .orElse(ServiceFacts.NO_LAG);
     }
 
     private Instance on(int node) {

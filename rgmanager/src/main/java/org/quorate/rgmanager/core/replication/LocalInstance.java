@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DecisionKind;
 
 /** This node's part in one service with instances: it serves the calls of plans, and makes its failures known. */
 final class LocalInstance {
@@ -121,7 +122,8 @@ final class LocalInstance {
 
     private void checkFailed(ServiceName unit, String why) {
         if (instances.promotion().fault(unit, context.self()).isEmpty()) {
-            new Decisions(context).tellOnce(service, "failed on " + context.nameOf(context.self()), why);
+            new Decisions(context).tell(service, DecisionKind.PART_FAILURE,
+                    "failed on " + context.nameOf(context.self()), why);
         }
         setFault(unit, Optional.of(why));
         boolean usurps = workers.of(unit).configuration().flatMap(by -> by.root(unit)).stream()

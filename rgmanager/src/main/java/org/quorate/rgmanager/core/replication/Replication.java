@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** All services with instances on this manager: the entry to this package. */
 public final class Replication {
@@ -193,6 +194,11 @@ public final class Replication {
     /** The instances of all services, for people. */
     public List<Instance> instances() {
         return rows().flatMap(rows -> rows.all().stream()).toList();
+    }
+
+    /** The instances that run as replicas. */
+    public List<ServiceFacts.Replica> replicas() {
+        return rows().flatMap(InstanceRows::replicas).toList();
     }
 
     private Stream<InstanceRows> rows() {

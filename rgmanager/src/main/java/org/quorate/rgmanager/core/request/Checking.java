@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The steps of a status check, and of the recovery if it fails. */
 final class Checking {
@@ -74,7 +75,8 @@ final class Checking {
         }
         if (status.recoverable()) {
             String failed = "its check failed: " + checked.why();
-            return new RequestStep.Decide("restart some resources", failed, () -> repair(checked));
+            return new RequestStep.Decide(DecisionKind.PART_FAILURE, "restart some resources", failed,
+                    () -> repair(checked));
         }
         return status.partial() ? partial(checked.why(), Answer::done) : Answer.done();
     }

@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkResult;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The next step of a request, with its continuation; {@code StepRunner} interprets it. */
 public sealed interface RequestStep {
@@ -134,7 +135,12 @@ public sealed interface RequestStep {
     record Because(String why, Supplier<RequestStep> then) implements RequestStep {}
 
     /** Something is decided for which nothing is written. */
-    record Decide(String what, String why, Supplier<RequestStep> then) implements RequestStep {}
+    record Decide(DecisionKind kind, String what, String why, Supplier<RequestStep> then) implements RequestStep {
+        /** A decision that does not bear on the verdict. */
+        public Decide(String what, String why, Supplier<RequestStep> then) {
+            this(DecisionKind.OTHER, what, why, then);
+        }
+    }
 
     /**
      * The administrator is to be told.

@@ -34,7 +34,7 @@ final class RequestSteps {
                     new RequestStep.Await(condition, limit, () -> whenAnswered(next.get(), then));
             case RequestStep.Because(var why, var next) ->
                     new RequestStep.Because(why, () -> whenAnswered(next.get(), then));
-            case RequestStep.Decide(var what, var why, var next) -> new RequestStep.Decide(what, why,
+            case RequestStep.Decide(var kind, var what, var why, var next) -> new RequestStep.Decide(kind, what, why,
                     () -> whenAnswered(next.get(), then));
             case RequestStep.Alert(var line, var more, var next) -> new RequestStep.Alert(line, more,
                     () -> whenAnswered(next.get(), then));

@@ -3,6 +3,8 @@ package org.quorate.rgmanager.core.state;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERABLE;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
@@ -10,15 +12,16 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wire.internal.TypedDecision;
 
-/** Records decisions about services for {@code clustat --why}. Nothing is decided by it. */
+/** Records decisions about services for {@code clustat --why} and the verdict. Nothing is decided by it. */
 public final class Decisions {
     private final CoreContext context;
 
@@ -35,8 +38,13 @@ public final class Decisions {
 
     /** Something was decided for which nothing is written: all managers are told. */
     public void tell(ServiceName service, String what, String why) {
+        tell(service, DecisionKind.OTHER, what, why);
+    }
+
+    /** The same for a decision that bears on the verdict. */
+    public void tell(ServiceName service, DecisionKind kind, String what, String why) {
         context.say(Weight.EVENT, "Service " + service + ": " + what + ": " + why);
-        var decision = decision(service, context.self(), what, why, context.wallSeconds());
+        var decision = decision(service, context.self(), kind, what, why, context.wallSeconds());
         context.history().add(service, List.of(decision));
         if (context.agreed()) {
             context.tell(new GroupMessage.Decided(service, decision.number(), List.of(decision)));
@@ -45,15 +53,16 @@ public final class Decisions {
 
     /** All managers have concluded something alike, so that nobody need be told. */
     public void conclude(ServiceName service, String what, String why, long wallSeconds) {
-        context.history().add(service, List.of(decision(service, 0, what, why, wallSeconds)));
+        context.history().add(service, List.of(decision(service, 0, DecisionKind.OTHER, what, why, wallSeconds)));
     }
 
     /** What goes with a change of a record that this manager proposes. */
-    public List<Decision> of(ServiceRecord before, ServiceRecord after, ServiceRequest asked, String why) {
+    public List<TypedDecision> of(ServiceRecord before, ServiceRecord after, ServiceRequest asked, String why) {
         return what(before, after, asked).filter(what -> !isSaid(after, what, why)).map(what -> {
             String because = after.is(STARTING) && !context.isUnit(after.name())
                     ? why + "; " + new RefusalReasons(after.name(), context).scores() : why;
-            return decision(after.name(), context.self(), what, because, context.wallSeconds());
+            return decision(after.name(), context.self(), kind(before, after, asked), what, because,
+                    context.wallSeconds());
         }).map(List::of).orElse(List.of());
     }
 
@@ -62,10 +71,33 @@ public final class Decisions {
         return after.is(DISABLED) && context.history().isLast(after.name(), what, why);
     }
 
-    private Decision decision(ServiceName service, int node, String what, String why, long wallSeconds) {
+    private TypedDecision decision(ServiceName service, int node, DecisionKind kind, String what, String why,
+            long wallSeconds) {
         int restarts = context.restarts(service).map(r -> r.count(context.now())).orElse(0);
-        return new Decision(context.history().number(service) + 1, wallSeconds, node, what, why,
-                node == 0 ? 0 : restarts);
+        return new TypedDecision(context.history().number(service) + 1, wallSeconds, node, what, why,
+                node == 0 ? 0 : restarts, kind);
+    }
+
+    private DecisionKind kind(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {
+        if (before.frozen() != after.frozen() && before.state() == after.state()) {
+            return after.frozen() ? DecisionKind.OTHER : DecisionKind.RESET;
+        }
+        if (after.is(DISABLED)) {
+            // Of a service with instances, only the plan knows who has asked for that.
+            return context.isUnit(after.name()) && asked == ServiceRequest.DISABLE ? DecisionKind.OTHER
+                    : disabling(before, asked);
+        }
+        return after.is(STARTING) ? DecisionKind.START : after.is(RECOVERABLE) ? DecisionKind.FAILURE
+                : DecisionKind.OTHER;
+    }
+
+    /** An event master carries out a recovery policy with the same request as an administrator's order. */
+    private DecisionKind disabling(ServiceRecord before, ServiceRequest asked) {
+        boolean recovers = before.is(RECOVERABLE, RECOVERING);
+        if (asked == ServiceRequest.DISABLE && !(recovers && context.central())) {
+            return DecisionKind.DISABLE;
+        }
+        return recovers || before.is(FAILED) ? DecisionKind.GIVE_UP : DecisionKind.OTHER;
     }
 
     private Optional<String> what(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Keepers;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface ServicesEffect {
@@ -223,6 +224,14 @@ public sealed interface ServicesEffect {
 
     /** A client is to be answered. */
     record Answer(long client, RgReply reply) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
+    /** A client is to get the facts. */
+    record AnswerFacts(long client, ServiceFacts facts) implements ServicesEffect {
         @Override
         public String line() {
             return "";

@@ -105,6 +105,9 @@ public sealed interface ServicesEvent {
     /** A client on this node gives an order that RHCS does not have. */
     record Ordered(long client, ServiceOrder order) implements ServicesEvent {}
 
+    /** A client on this node asks for the facts that the verdict needs. */
+    record FactsAsked(long client) implements ServicesEvent {}
+
     /** So long a client should wait for the managers to agree, if it still does. */
     record PatienceOver(long client) implements ServicesEvent {}
 

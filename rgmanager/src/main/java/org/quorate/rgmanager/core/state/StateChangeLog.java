@@ -29,7 +29,7 @@ public final class StateChangeLog {
         if (write.decided().isEmpty()) {
             return lines;
         }
-        var decision = write.decided().getLast();
+        var decision = write.decided().getLast().shown();
         if (lines.isEmpty()) {
             return List.of(new Say(own ? Weight.EVENT : Weight.DETAIL, "Service " + write.record().name() + ": "
                     + decision.line()));

@@ -138,8 +138,8 @@ final class StepRunner {
                 cause = why;
                 yield Optional.of(then.get());
             }
-            case RequestStep.Decide(var what, var why, var then) -> {
-                decisions.tell(service, what, why);
+            case RequestStep.Decide(var kind, var what, var why, var then) -> {
+                decisions.tell(service, kind, what, why);
                 yield Optional.of(then.get());
             }
             case RequestStep.Alert(var line, var more, var then) -> {

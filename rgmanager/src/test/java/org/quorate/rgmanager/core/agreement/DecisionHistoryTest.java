@@ -8,18 +8,20 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wire.internal.TypedDecision;
 
 class DecisionHistoryTest {
     private static final ServiceName A = ServiceName.parse("a");
     private static final ServiceName B = ServiceName.parse("b");
 
-    private static Decision decision(long number, int node) {
-        return new Decision(number, 1000 + number, node, "start on n" + node, "cause " + number, 0);
+    private static TypedDecision decision(long number, int node) {
+        return new TypedDecision(number, 1000 + number, node, "start on n" + node, "cause " + number, 0,
+                DecisionKind.START);
     }
 
-    private static List<Decision> decisions(long many) {
+    private static List<TypedDecision> decisions(long many) {
         return LongStream.rangeClosed(1, many).mapToObj(n -> decision(n, 1)).toList();
     }
 
@@ -36,7 +38,7 @@ class DecisionHistoryTest {
     void mergeIgnoresOrderAndDuplicates() {
         for (int seed = 0; seed < 300; seed++) {
             var random = new Random(seed);
-            var all = new ArrayList<Decision>();
+            var all = new ArrayList<TypedDecision>();
             for (int i = random.nextInt(40); i >= 0; i--) {
                 all.add(decision(1 + random.nextInt(30), 1 + random.nextInt(3)));
             }

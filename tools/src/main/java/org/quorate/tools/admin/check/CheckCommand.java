@@ -1,10 +1,16 @@
 package org.quorate.tools.admin.check;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.whatif.WhatIfOptions;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,6 +21,10 @@ import picocli.CommandLine.Spec;
 @Command(name = "check", description = "Says whether the cluster is well and would survive a failure.",
         exitCodeOnInvalidInput = HealthReport.UNKNOWN, exitCodeOnExecutionException = HealthReport.UNKNOWN)
 public final class CheckCommand implements Callable<Integer> {
+    /** ccsd has a limit of its own for each member. */
+    private static final Duration FENCE_TEST_LIMIT = Duration.ofDays(1);
+    private static final String THIS_NODE = "This node";
+
     @Spec
     private CommandSpec spec;
 
@@ -28,6 +38,9 @@ public final class CheckCommand implements Callable<Integer> {
             description = "How long each daemon may take to answer; ${DEFAULT-VALUE} by default.")
     private int seconds;
 
+    @Option(names = "--now", description = "First have every member test the fence devices; needs root.")
+    private boolean now;
+
     @CommandLine.Mixin
     private WhatIfOptions whatIf;
 
@@ -39,12 +52,31 @@ public final class CheckCommand implements Callable<Integer> {
         if (seconds < 1) {
             throw new CommandLine.ParameterException(spec.commandLine(), "the timeout must be at least 1 second");
         }
+        var untested = now ? testFencing(Paths.ofSystem()) : Map.<String, String>of();
         if (whatIf.isAsked()) {
+            untested.forEach((node, why) -> spec.commandLine().getErr().println("quorate check: " + node
+                    + " has not tested the fence devices: " + why));
             return whatIf.run(spec.commandLine().getOut(), json, verbose, Duration.ofSeconds(seconds));
         }
-        var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis());
+        var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis())
+                .without(untested);
         spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));
         spec.commandLine().getOut().flush();
         return report.exitStatus();
+    }
+
+    /** Why members have not made the test, by their names. */
+    private static Map<String, String> testFencing(Paths paths) throws IOException {
+        var socket = paths.socket("ccsd");
+        if (!Files.notExists(socket) && !Files.isWritable(socket)) {
+            throw new IOException("only root may test the fence devices; run it as root, or without --now");
+        }
+        try {
+            return new InternalClient(socket, "quorate").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
+                    .map(reply -> ((InternalReply.Untested) reply).why())
+                    .orElse(Map.of(THIS_NODE, "its ccsd has ended, or is of release 0.3.0"));
+        } catch (IOException | RefusedException silent) {
+            return Map.of(THIS_NODE, "its ccsd does not answer");
+        }
     }
 }

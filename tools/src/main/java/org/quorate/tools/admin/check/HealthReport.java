@@ -6,11 +6,15 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.Severity;
@@ -38,6 +42,11 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         }
     }
 
+    /** The same after a test of the fence devices that these members have not made, each with its reason. */
+    HealthReport without(Map<String, String> untested) {
+        return new HealthReport(status, health.untested(untested), nowMs);
+    }
+
     private static HealthReport unread(String why, long nowMs) {
         return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
     }
@@ -53,33 +62,53 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
 
     /** The first line stands alone, since monitoring often shows no other. */
     public String text(boolean withNotices) {
+        var accepted = health.problems().stream().filter(HealthProblem::accepted).toList();
         var serious = health.problems().stream().filter(one -> one.weight() != Severity.NOTICE).toList();
         var lines = new ArrayList<String>();
         lines.add(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(exitStatus()) + ": " + (serious.isEmpty()
-                ? summary()
+                ? summary(accepted.size())
                 : serious.getFirst().title() + (serious.size() > 1 ? ", and " + (serious.size() - 1) + " more" : "")));
-        for (var problem : withNotices ? health.problems() : serious) {
-            lines.add(problem.severity() + ": " + problem.title() + origin(problem));
+        for (var problem : withNotices ? health.problems() : Stream.concat(serious.stream(), accepted.stream())
+                .toList()) {
+            lines.add((problem.accepted() ? "accepted" : problem.severity()) + ": " + problem.title()
+                    + origin(problem));
             if (!problem.cause().isEmpty()) {
                 lines.add("    Cause: " + problem.cause());
             }
-            lines.add("    " + problem.remedy());
+            lines.add("    " + (problem.accepted() ? "Until " + Instant.ofEpochMilli(problem.acceptedUntilMs()) + ": "
+                    + problem.acceptedReason() : problem.remedy()));
         }
+        fenceTests().filter(_ -> !serious.isEmpty()).ifPresent(lines::add);
         // To Nagios, a bar begins the performance data.
         return lines.stream().map(line -> line.replaceAll("[\\p{Cntrl}|]", " ")).collect(Collectors.joining("\n"));
     }
 
-    private String summary() {
+    private String summary(int accepted) {
         long running = status.services().stream().filter(one -> status.stateOf(one).equals("started")).count();
-        return status.cluster() + " is well; nodes: " + status.nodes().size() + ", services running: " + running
-                + " of " + status.services().size() + ", notices: " + health.problems().size();
+        return status.cluster() + " is well" + (accepted == 0 ? "" : ", but for accepted warnings: " + accepted)
+                + "; nodes: " + status.nodes().size() + ", services running: " + running + " of "
+                + status.services().size() + ", notices: " + (health.problems().size() - accepted)
+                + fenceTests().map(text -> "; " + text).orElse("");
+    }
+
+    /** All other tests are made for this report. */
+    private Optional<String> fenceTests() {
+        long tested = status.evidence().fenceTestedMs();
+        if (!status.quorum().quorate() || tested == Evidence.NO_DEVICES) {
+            return Optional.empty();
+        }
+        return Optional.of(tested == 0 ? "fence devices not tested by all members yet"
+                : "fence devices tested " + age(tested) + " ago");
+    }
+
+    private String age(long sinceMs) {
+        long seconds = Math.max(0, nowMs - sinceMs) / 1000;
+        return seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
     }
 
     private String origin(HealthProblem problem) {
-        long seconds = Math.max(0, nowMs - problem.sinceMs()) / 1000;
-        String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
-        return problem.seenBy().isEmpty() ? ""
-                : " (" + (problem.sinceMs() > 0 ? "for " + age + ", " : "") + "seen by " + problem.seenBy() + ")";
+        String lasting = problem.sinceMs() > 0 ? "for " + age(problem.sinceMs()) + ", " : "";
+        return problem.seenBy().isEmpty() ? "" : " (" + lasting + "seen by " + problem.seenBy() + ")";
     }
 
     /** Streamed, because binding would double the time that the command takes. */
@@ -93,6 +122,12 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
             out.writeArrayFieldStart("problems");
             for (var problem : health.problems()) {
                 write(out, problem);
+            }
+            out.writeEndArray();
+            out.writeNumberField("fenceTestedMs", status.evidence().fenceTestedMs());
+            out.writeArrayFieldStart("instances");
+            for (var instance : status.instances()) {
+                write(out, instance);
             }
             out.writeEndArray();
             out.writeEndObject();
@@ -112,6 +147,24 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         out.writeStringField("remedy", problem.remedy());
         out.writeNumberField("sinceMs", problem.sinceMs());
         out.writeStringField("seenBy", problem.seenBy());
+        out.writeStringField("advice", problem.advice());
+        out.writeFieldName("related");
+        out.writeArray(problem.related().toArray(String[]::new), 0, problem.related().size());
+        out.writeNumberField("acceptedUntilMs", problem.acceptedUntilMs());
+        out.writeStringField("acceptedReason", problem.acceptedReason());
+        out.writeEndObject();
+    }
+
+    private static void write(JsonGenerator out, ClusterStatus.Instance instance) throws IOException {
+        out.writeStartObject();
+        out.writeStringField("service", instance.service());
+        out.writeStringField("node", instance.node());
+        out.writeStringField("state", instance.state());
+        out.writeStringField("score", instance.score());
+        out.writeStringField("note", instance.note());
+        out.writeStringField("role", instance.role());
+        out.writeBooleanField("canTakeOver", instance.canTakeOver());
+        out.writeNumberField("lagBytes", instance.lagBytes());
         out.writeEndObject();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.edit.ClusterDefaults;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.network.ArbiterAddress;
@@ -51,10 +52,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var edit = ClusterEdit.of("<?xml version=\"1.0\"?>\n<cluster name=\"\" config_version=\"1\">\n</cluster>\n"
                 .getBytes(UTF_8)).orElseThrow();
         edit.set(edit.root(), "name", name);
-        // Unicast works in every network.
-        var cman = NewElement.of("cman").with("transport", "udpu");
-        edit.append(edit.root(), nodes.size() == 2 && arbiter.isEmpty()
-                ? cman.with("two_node", "1").with("expected_votes", "1") : cman);
+        edit.append(edit.root(), ClusterDefaults.cman(ClusterDefaults.TRANSPORT, nodes.size(), arbiter.isPresent()));
         token.ifPresent(timeout ->
                 edit.append(edit.root(), NewElement.of("totem").with("token", Long.toString(timeout.toMillis()))));
         if (arbiter.isPresent()) {
@@ -68,9 +66,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var devices = NewElement.of("fencedevices");
         edit.append(edit.root(), fencing.equals(FencePlan.NONE) ? devices
                 : devices.with(device("fencedevice", fencing.shared()).with("agent", fencing.agent())));
-        edit.append(edit.root(), NewElement.of("rm").with("stop_failure", "fence").with("keep_orders", "1")
-                .with(NewElement.of("failoverdomains")).with(NewElement.of("resources")));
-
+        edit.append(edit.root(), ClusterDefaults.rm());
         byte[] bytes = edit.bytes();
         for (var problem : ClusterValidation.of(ClusterFile.parse(bytes)).problems()) {
             if (problem.isError()) {

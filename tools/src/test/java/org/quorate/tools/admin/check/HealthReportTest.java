@@ -13,13 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
+import org.quorate.health.Survey;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.Quorate;
 
@@ -49,6 +53,24 @@ class HealthReportTest {
         assertThat(json.get("verdict").asText()).isEqualTo("warning");
         assertThat(mapper.treeToValue(json.get("problems"), HealthProblem[].class))
                 .containsExactlyElementsOf(report("warning").health().problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -1   | 0
+            0    | 0; fence devices not tested by all members yet
+            1000 | 0; fence devices tested 3 min ago
+            """)
+    void showsTheAgeOfTheTestsAndAnAcceptedWarning(long testedMs, String ending) {
+        var status = new ClusterStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0), List.of(), true,
+                true, List.of(), List.of(), new Evidence(List.of(), Map.of(), List.of(), List.of(),
+                        List.of(new AcceptedWarning("locked", "", 999_000, "a drill")), testedMs));
+        var report = new HealthReport(status, Health.of(Survey.local(status)), 181_000);
+        assertThat(report.text(false).lines()).containsExactly(
+                "OK: c is well, but for accepted warnings: 1; nodes: 0, services running: 0 of 0, notices: " + ending,
+                "accepted: Starts are locked (seen by n1)", "    Until 1970-01-01T00:16:39Z: a drill");
+        assertThat(report.without(Map.of("n2", "busy")).text(false))
+                .startsWith("UNKNOWN: n2 has not tested the fence devices\n");
     }
 
     @Test

@@ -1,0 +1,88 @@
+package org.quorate.health;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.quorate.config.ClusterConfig;
+import org.quorate.wire.internal.ServiceFacts;
+
+/** The remedies that replace the usual one of a {@link ProblemKind} where the cluster's state calls for them. */
+public enum Remedy {
+    AWAIT_DEPENDENCY("It starts by itself once {1} runs. Repair {1} first."),
+    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Enable {1}, and it starts by itself."),
+    AWAIT_FENCING("It starts by itself once the failed node is fenced."),
+    AWAIT_NODE("No member may run it now. It starts by itself once one may; clustat --why {0} says what rules each"
+            + " out."),
+    AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
+            + " itself."),
+    UNLOCK("Starts are locked. Unlock them (clusvcadm -u), and it starts by itself."),
+    UNFREEZE("It is frozen, so nothing starts it. Unfreeze it (clusvcadm -U {0})."),
+    ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
+    ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
+            + " watchdog.");
+
+    /** Agents for machines that can be paused, whose watchdog is paused with them. */
+    private static final Pattern HYPERVISOR = Pattern.compile(
+            "fence_(xvm|virt|xenapi|pve|rhevm|kubevirt|lpar|zvm.*|aws|azure_arm|gce|aliyun|openstack|compute|ibm_.*)");
+
+    private final String pattern;
+
+    Remedy(String pattern) {
+        this.pattern = pattern;
+    }
+
+    /** As in the API, such as {@code await-node}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String filled(List<String> names) {
+        return ProblemKind.filled(pattern, names);
+    }
+
+    /** Whether a problem ends with that of another service. */
+    static boolean isConsequence(HealthProblem problem) {
+        return problem.advice().equals(AWAIT_DEPENDENCY.text());
+    }
+
+    /** The problem of a stopped service, with what would make it start. */
+    static HealthProblem forStopped(HealthProblem down, ClusterStatus.Service service, ClusterStatus view) {
+        if (service.frozen() || view.locked()) {
+            return down.advised(service.frozen() ? UNFREEZE : UNLOCK);
+        }
+        return view.evidence().waitOf(service.name()).map(wait -> switch (wait.reason()) {
+            case DEPENDENCY -> forDependent(down, rootOf(wait, view.evidence()), view);
+            case FENCING -> down.advised(AWAIT_FENCING);
+            case RETRY -> down.advised(AWAIT_RETRY);
+            case NO_NODE -> down.advised(AWAIT_NODE);
+        }).orElse(down);
+    }
+
+    /** The first service in a chain of dependencies that waits for no other. */
+    private static String rootOf(ServiceFacts.Wait wait, Evidence evidence) {
+        var seen = new HashSet<String>();
+        String root = wait.other();
+        while (seen.add(root)) {
+            root = evidence.waitOf(root).map(ServiceFacts.Wait::other).filter(other -> !other.isEmpty()).orElse(root);
+        }
+        return root;
+    }
+
+    private static HealthProblem forDependent(HealthProblem down, String root, ClusterStatus view) {
+        boolean disabled = view.services().stream()
+                .anyMatch(one -> one.name().equals(root) && one.state().equals("disabled"))
+                && view.evidence().findings().stream().noneMatch(one -> one.subject().equals(root)
+                        && one.kind().equals(ProblemKind.SERVICE_GIVEN_UP.text()));
+        return down.advised(disabled ? ENABLE_DEPENDENCY : AWAIT_DEPENDENCY, ProblemKind.typed(root));
+    }
+
+    /** Offers a watchdog only where cluster.conf allows one. */
+    static HealthProblem forConfig(HealthProblem problem, ClusterConfig config) {
+        boolean offered = problem.kind().equals(ProblemKind.SINGLE_FENCE_DEVICE.text()) && !config.cman().twoNode()
+                && config.nodes().stream().flatMap(node -> node.methods().stream())
+                        .flatMap(method -> method.devices().stream()).noneMatch(device ->
+                                device.callsSuspendedOff() || HYPERVISOR.matcher(device.agentName()).matches());
+        return offered ? problem.advised(ADD_METHOD_OR_WATCHDOG) : problem;
+    }
+}

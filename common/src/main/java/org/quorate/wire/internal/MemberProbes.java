@@ -1,0 +1,33 @@
+package org.quorate.wire.internal;
+
+import java.util.List;
+import org.quorate.api.ccs.NodeReadiness;
+
+/**
+ * All that a member has found out about its own readiness.
+ *
+ * @param fenceTestedMillis wall-clock time of the oldest of its latest tests of fence devices; 0 if one is untested
+ */
+public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis) {
+    /** The time of a member that has no fence device to test. */
+    public static final long NO_DEVICES = Long.MAX_VALUE;
+
+    public MemberProbes {
+        obstacles = List.copyOf(obstacles);
+    }
+
+    /** A member that does not answer, or whose release 0.3.0 tells no more than this. */
+    public static MemberProbes only(NodeReadiness readiness) {
+        return new MemberProbes(readiness, List.of(), 0);
+    }
+
+    /** The member's name. */
+    public String node() {
+        return readiness.node();
+    }
+
+    /** The same with another readiness. */
+    public MemberProbes with(NodeReadiness other) {
+        return new MemberProbes(other, obstacles, fenceTestedMillis);
+    }
+}

@@ -1,0 +1,78 @@
+package org.quorate.wire.internal;
+
+import static org.quorate.wire.internal.DecisionKind.DISABLE;
+import static org.quorate.wire.internal.DecisionKind.FAILURE;
+import static org.quorate.wire.internal.DecisionKind.GIVE_UP;
+import static org.quorate.wire.internal.DecisionKind.PART_FAILURE;
+import static org.quorate.wire.internal.DecisionKind.RESET;
+import static org.quorate.wire.internal.DecisionKind.START;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.Explanation;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
+
+/**
+ * What rgmanager knows of its services beyond their records, as values that a program can judge.
+ *
+ * @param waits of the stopped services; of very many, only the first and those that wait for another service
+ */
+public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits) {
+    /** Nothing is known. */
+    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of());
+    /** The lag of a replica whose agent reports none. */
+    public static final long NO_LAG = -1;
+
+    public ServiceFacts {
+        replicas = List.copyOf(replicas);
+        failures = List.copyOf(failures);
+        waits = List.copyOf(waits);
+    }
+
+    /** As much as the explanations by an rgmanager of release 0.3.0 tell. */
+    public static ServiceFacts ofFormer(List<Explanation> explanations) {
+        return new ServiceFacts(List.of(), explanations.stream().flatMap(one -> PastFailure.of(one.record(),
+                one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of());
+    }
+
+    /**
+     * An instance that runs as a replica.
+     *
+     * @param canTakeOver whether it is a candidate for a promotion now
+     * @param lagBytes    how far it is behind the primary, or {@link #NO_LAG}
+     */
+    public record Replica(ServiceName service, int node, boolean canTakeOver, long lagBytes) {}
+
+    /**
+     * The latest failure of a service that runs again, or that is disabled because of it.
+     *
+     * @param when  seconds since 1970
+     * @param cause may quote an agent
+     */
+    public record PastFailure(ServiceName service, boolean givenUp, long when, String cause) {
+        /** The failure of which no administrator has taken note, if there is one. The newest decision is last. */
+        public static Optional<PastFailure> of(ServiceRecord record, List<TypedDecision> decisions) {
+            var kinds = record.is(ServiceState.DISABLED) ? EnumSet.of(GIVE_UP, FAILURE, START, DISABLE, RESET)
+                    : record.is(ServiceState.STARTED) ? EnumSet.of(FAILURE, PART_FAILURE, RESET)
+                    : EnumSet.noneOf(DecisionKind.class);
+            boolean givenUp = record.is(ServiceState.DISABLED);
+            return decisions.reversed().stream().filter(one -> kinds.contains(one.kind())).findFirst()
+                    .filter(one -> EnumSet.of(GIVE_UP, FAILURE, PART_FAILURE).contains(one.kind()))
+                    .map(one -> new PastFailure(record.name(), givenUp, one.when(),
+                            givenUp ? one.why() : one.shown().line()));
+        }
+    }
+
+    /**
+     * Why a stopped service does not start.
+     *
+     * @param other the dependency that does not run; else empty
+     */
+    public record Wait(String service, Reason reason, String other) {}
+
+    /** The waits that end without an order for the service itself. */
+    public enum Reason { DEPENDENCY, FENCING, RETRY, NO_NODE }
+}

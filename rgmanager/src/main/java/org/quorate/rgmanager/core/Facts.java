@@ -1,0 +1,51 @@
+package org.quorate.rgmanager.core;
+
+import java.util.ArrayList;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.replication.Replication;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.internal.ServiceFacts.PastFailure;
+import org.quorate.wire.internal.ServiceFacts.Reason;
+import org.quorate.wire.internal.ServiceFacts.Wait;
+
+/** The typed facts from which the verdict judges the services. */
+record Facts(CoreContext context, Replication replication) {
+    /** A placement costs time, and the console asks after every change. */
+    private static final int MOST_PLACED = 20;
+
+    ServiceFacts all() {
+        if (!context.agreed()) {
+            return ServiceFacts.NONE;
+        }
+        var records = context.services().stream().filter(name -> !context.configuration().replicated().isInstance(name))
+                .map(name -> Replication.summary(context, name)).toList();
+        var failures = records.stream()
+                .flatMap(record -> PastFailure.of(record, context.history().of(record.name())).stream()).toList();
+        var waits = new ArrayList<Wait>();
+        var choice = new MemberChoice(context);
+        int placed = 0;
+        for (var record : records.stream().filter(one -> one.is(ServiceState.STOPPED)).toList()) {
+            var name = record.name();
+            if (!choice.dependencyMet(name)) {
+                waits.add(new Wait(name.text(), Reason.DEPENDENCY,
+                        choice.decisiveDependency(name).orElseThrow().text()));
+            } else if (++placed <= MOST_PLACED && context.targets().of(name) instanceof Target.Wait wait) {
+                reason(wait).ifPresent(reason -> waits.add(new Wait(name.text(), reason, "")));
+            }
+        }
+        return new ServiceFacts(replication.replicas(), failures, waits);
+    }
+
+    private static Optional<Reason> reason(Target.Wait wait) {
+        return switch (wait.reason()) {
+            case FENCING -> Optional.of(Reason.FENCING);
+            case RETRY -> Optional.of(Reason.RETRY);
+            case NO_NODE -> Optional.of(Reason.NO_NODE);
+            case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, DEPENDENCY, REFUSED, MEMBER -> Optional.empty();
+        };
+    }
+}
