@@ -19,9 +19,11 @@ import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The requests of clusvcadm for one service with instances, at its coordinator. One is carried out at a time. */
 final class AdminRequests {
@@ -135,6 +137,10 @@ final class AdminRequests {
         var ask = request.ask();
         Runnable stop = () -> plans.begin(Goal.of(Goal.Primary.ENDS, 0, ask.why()), isVouched(ask),
                 failure -> end(request, failure.orElse(new Answer(ServiceResult.SUCCESS, 0, ""))));
+        if (instances.head().is(DISABLED)) {
+            // No plan and no write would say that an administrator has taken note of a failure.
+            new Decisions(context).tell(service, DecisionKind.DISABLE, "disable", ask.why());
+        }
         if (context.isOnline(instances.head().holder()) || instances.head().is(DISABLED)) {
             stop.run();
         } else {

@@ -91,11 +91,11 @@ public final class Decisions {
                 : DecisionKind.OTHER;
     }
 
-    /** An event master carries out a recovery policy with the same request as an administrator's order. */
+    /** An event master carries out a recovery policy as an order, and without the cause: the failure has that. */
     private DecisionKind disabling(ServiceRecord before, ServiceRequest asked) {
         boolean recovers = before.is(RECOVERABLE, RECOVERING);
-        if (asked == ServiceRequest.DISABLE && !(recovers && context.central())) {
-            return DecisionKind.DISABLE;
+        if (asked == ServiceRequest.DISABLE) {
+            return recovers && context.central() ? DecisionKind.OTHER : DecisionKind.DISABLE;
         }
         return recovers || before.is(FAILED) ? DecisionKind.GIVE_UP : DecisionKind.OTHER;
     }
