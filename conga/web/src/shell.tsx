@@ -6,7 +6,6 @@ import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
 import { isAlarm } from './model/health';
 import { Activity, describeTask } from './pages/activity';
 import { Clusters, ClusterWizard } from './pages/clusters';
-import { Quorum, Resources, Settings } from './pages/configuration';
 import { Domains } from './pages/domains';
 import { Fencing } from './pages/fencing';
 import { Versions } from './pages/history';
@@ -47,6 +46,9 @@ const ON_DEMAND = {
   Audit: onDemand('Audit'),
   Certificate: onDemand('Certificate'),
   Logs: onDemand('Logs'),
+  Quorum: onDemand('Quorum'),
+  Resources: onDemand('Resources'),
+  Settings: onDemand('Settings'),
   Source: onDemand('Source'),
   Start: onDemand('Start'),
   Topology: onDemand('Topology'),
@@ -77,11 +79,11 @@ function navigation(): Page[][] {
       ...(offersStart() ? [page('start', t('Get started'), 'ok', ON_DEMAND.Start, 'tree')] : []),
       { ...page('nodes', t('Nodes'), 'node', Nodes, 'tree'), StateOnly: RunningNodes },
       { ...page('services', t('Services'), 'service', Services, 'tree'), StateOnly: RunningServices },
-      page('resources', t('Resources'), 'resource', Resources, 'tree'),
+      page('resources', t('Resources'), 'resource', ON_DEMAND.Resources, 'tree'),
       page('fencing', t('Fencing'), 'fence', Fencing, 'tree'),
       page('domains', t('Domains'), 'domain', Domains, 'tree'),
-      page('quorum', t('Quorum'), 'quorum', Quorum, 'tree'),
-      page('settings', t('Settings'), 'settings', Settings, 'tree'),
+      page('quorum', t('Quorum'), 'quorum', ON_DEMAND.Quorum, 'tree'),
+      page('settings', t('Settings'), 'settings', ON_DEMAND.Settings, 'tree'),
     ],
     [
       page('source', 'XML', 'file', ON_DEMAND.Source, 'text'),

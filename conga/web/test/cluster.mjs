@@ -362,6 +362,13 @@ async function showsInstances() {
   await sh(replica, `rm /etc/init.d/pair.broken; clusvcadm -c pair -m amcluster${replica}; :`);
   await see('replica', pair);
   await heading('pair failed a short while ago');
+  await open('Services', 'pair');
+  await row(new RegExp(`^amcluster${replica} replica yes`));
+  await inspect('replicas');
+  await press('中文');
+  await see('可以接管');
+  await inspect('replicas-zh');
+  await press('English');
   await sh(1, 'clusvcadm -Z pair; clusvcadm -U pair');
 }
 

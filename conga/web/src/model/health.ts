@@ -44,7 +44,8 @@ const TONES: Attributes = {
 export const toneOf = (state: string) => TONES[state] ?? 'busy';
 
 /** A replica that could not be promoted must not look healthy. Other instances have the tone of their state. */
-export const instanceTone = ({ role, canTakeOver }: Instance) => (role === 'replica' && !canTakeOver ? 'warn' : undefined);
+export const instanceTone = ({ role, canTakeOver }: Instance) =>
+  role === 'replica' && !canTakeOver ? 'warn' : undefined;
 
 /** A record still says "started" while its owner is lost; nobody knows whether that is true. */
 export function serviceState(status: Status, service: Service) {

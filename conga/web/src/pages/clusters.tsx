@@ -214,7 +214,12 @@ export function ClusterWizard() {
             {creates ? (
               <>
                 <Input name="name" label={t('Cluster name')} help={t('At most 15 characters.')} />
-                <Choice name="transport" label={t('Transport')} initial="udpu" options={transports().map(([key, text]) => [key || 'udp', text])} />
+                <Choice
+                  name="transport"
+                  label={t('Transport')}
+                  initial="udpu"
+                  options={transports().map(([key, text]) => [key || 'udp', text])}
+                />
                 <Check name="atBoot" label={t('Start the cluster when a node boots')} on />
                 <Check name="" label={t('Do not start it yet')} onChange={setStartLater} />
                 <Check name="fenceAgents" label={t('Install the fence agents (needs ricci -I)')} />

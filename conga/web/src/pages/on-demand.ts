@@ -1,6 +1,7 @@
 // The pages that are loaded when one of them is opened, so that the first page stays small.
 export { Account, Audit, Users } from './access';
 export { Certificate } from './certificate';
+export { Quorum, Resources, Settings } from './configuration';
 export { Logs } from './logs';
 export { Source } from './source';
 export { Start } from './start';

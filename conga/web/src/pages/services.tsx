@@ -252,7 +252,11 @@ function Reasons({ why, service }: { why: Explanation; service: string }) {
     live.value?.status.instances.some((one) => one.service === service && one.node === node && instanceTone(one));
   return (
     <>
-      {why.waitsFor && <Note tone="warn">{t('It waits for:')} <code>{why.waitsFor}</code></Note>}
+      {why.waitsFor && (
+        <Note tone="warn">
+          {t('It waits for:')} <code>{why.waitsFor}</code>
+        </Note>
+      )}
       <div class="halves">
         <Section title={t('Where it can run')}>
           <Table
