@@ -30,7 +30,7 @@ class NetworksTest {
             address='10.0.5.9' monitor_link='no'     |
             address='10.0.5.9' prefer_interface='up' |
             address='10.1.0.9'                       | no interface is in the network of 10.1.0.9
-            address='10.1.0.9/8'                     |
+            address='10.1.0.9/8' monitor_link='0'    |
             address='fd00::9'                        | six, the interface for fd00::9, is down or has no carrier
             address='fd01::9'                        | no interface is in the network of fd01::9
             address='www'                            |
