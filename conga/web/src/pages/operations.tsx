@@ -14,7 +14,7 @@ import { type Attributes, type ClusterNode, type Service, type Task } from '../t
 import { ask, Choice, Dialog } from '../ui/dialog';
 import { Button, Note, Waiting } from '../ui/parts';
 import { ConnectNode } from './clusters';
-import { Loss } from './what-if';
+import { Loss, useConsequences } from './what-if';
 
 const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
 
@@ -56,6 +56,8 @@ function Confirm({ group, action, subjects, verb, outcome, placed, machine, leav
   const [picked, choose] = useState(placed?.first ?? '');
   const chosen = targets.includes(picked) ? picked : targets[0];
   const ready = !placed || (!!(places || error) && targets.length > 0);
+  const leaves = !!leavesFirst || /^(leave|reboot)$/.test(action);
+  const consequences = useConsequences(ready && !machine ? action : '', subjects, placed ? chosen : '', leaves);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start({ target }: Attributes) {
@@ -75,12 +77,12 @@ function Confirm({ group, action, subjects, verb, outcome, placed, machine, leav
   return (
     <Dialog
       title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
-      verb={ready ? verb : undefined}
+      verb={ready && consequences.ready ? verb : undefined}
       onSubmit={start}
       danger={/fence|confirm|leave|reboot|disable|stop/.test(action)}
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
-      <p>{outcome}</p>
+      {outcome && <p>{outcome}</p>}
       {/^(join|reboot|daemon-start)$/.test(action) &&
         live.value &&
         problemsOf(live.value)
@@ -104,6 +106,7 @@ function Confirm({ group, action, subjects, verb, outcome, placed, machine, leav
             {node} {t('cannot take it')}: <code>{why}</code>
           </p>
         ))}
+      {consequences.view}
       <p class="muted">
         {t('In a shell:')}{' '}
         <code>
@@ -215,7 +218,6 @@ export function BulkServiceActions({ names }: { names: string[] }) {
 
 export function BulkNodeActions({ names }: { names: string[] }) {
   const subjects = names.filter((name) => live.value!.agents[name] === '');
-  const loss = <Loss nodes={subjects} clean />;
   const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
     <OperationButton {...{ subjects, group, action, verb, outcome }} />
   );
@@ -223,8 +225,8 @@ export function BulkNodeActions({ names }: { names: string[] }) {
     <>
       {offer('node', 'join', t('Join'), t('The cluster software starts on these nodes.'))}
       {offer('cluster', 'maintenance-on', t('Maintenance'), t('Their services move away. They keep their votes.'))}
-      {offer('node', 'leave', t('Leave'), loss)}
-      {offer('node', 'reboot', t('Reboot'), loss)}
+      {offer('node', 'leave', t('Leave'), '')}
+      {offer('node', 'reboot', t('Reboot'), '')}
     </>
   ) : null;
 }
@@ -234,11 +236,7 @@ export function FenceDrill({ name }: { name: string }) {
   const node = nodeStatus(name);
   if (node?.state !== 'member') return null;
   const verb = t('Test by fencing');
-  const outcome = (
-    <>
-      {t('It leaves the cluster, and is then fenced with the applied methods.')} <Loss nodes={[name]} clean />
-    </>
-  );
+  const outcome = t('It leaves the cluster, and is then fenced with the applied methods.');
   return <OperationButton group="fence" action="fence" leavesFirst subjects={[name]} {...{ verb, outcome }} />;
 }
 
@@ -260,7 +258,6 @@ export function NodeActions({ name }: { name: string }) {
     <OperationButton subjects={[name]} {...{ group, action, verb, outcome }} />
   );
   const member = node?.state === 'member';
-  const loss = <Loss nodes={[name]} clean />;
   const reachable = live.value!.agents[name] === '';
   return (
     <>
@@ -274,8 +271,8 @@ export function NodeActions({ name }: { name: string }) {
         (node.maintenance
           ? offer('cluster', 'maintenance-off', t('End maintenance'), t('It takes services again.'))
           : offer('cluster', 'maintenance-on', t('Maintenance'), t('Its services move away. It keeps its vote.')))}
-      {reachable && member && offer('node', 'leave', t('Leave'), loss)}
-      {reachable && offer('node', 'reboot', t('Reboot'), loss)}
+      {reachable && member && offer('node', 'leave', t('Leave'), '')}
+      {reachable && offer('node', 'reboot', t('Reboot'), '')}
       {node &&
         offer(
           'fence',

@@ -1,10 +1,9 @@
 // The draft before it is applied: findings, effect and difference.
 import { type DraftApplied } from '../api-types';
 import { t, translateMessage } from '../i18n';
-import { domainOf, fullName, named, nameOf, nodesOf, rankIn, servicesOf } from '../model/tree';
 import { api, banner, inCluster, isFile, may, session } from '../state/api';
-import { draft, draftRequest, draftRoot, loadDraft } from '../state/draft';
-import { live, serviceStatus } from '../state/live';
+import { draft, draftRequest, loadDraft } from '../state/draft';
+import { live } from '../state/live';
 import { link } from '../state/router';
 import { type Attributes, type ClusterNode, type Impact } from '../types';
 import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
@@ -12,7 +11,7 @@ import { Difference, twoColumns } from '../ui/difference';
 import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
 import { Changes } from './changes';
 import { FenceWarnings } from './fencing';
-import { takesServices } from './operations';
+import { strandedBy, Stranding } from './what-if';
 
 export function Review() {
   const { difference, findings, outdated, revision, canUndo } = draft.value!;
@@ -71,7 +70,7 @@ export function Review() {
                     <ImpactNotes impact={impact} />
                   )}
                   {live.value?.status.node && <Recipients nodes={live.value.status.nodes} />}
-                  {!impact.refusals.length && <ApplyForm revision={revision} risky={impact.dangers.length > 0} />}
+                  {!impact.refusals.length && <ApplyForm revision={revision} impact={impact} />}
                 </div>
               )}
             </Loaded>
@@ -82,33 +81,17 @@ export function Review() {
   );
 }
 
-/** The running services whose node the draft ranks below another, or excludes. rgmanager reports only restarts. */
-function displaced() {
-  const candidates = live.value?.status.nodes.filter(takesServices) ?? [];
-  return servicesOf(draftRoot()).flatMap((service) => {
-    const owner = serviceStatus(fullName(service))?.owner;
-    if (!owner) return [];
-    const domain = domainOf(service);
-    const rank = rankIn(domain, owner);
-    const excluded = rank === Infinity || named(nodesOf(draftRoot()), owner)?.attributes.maintenance === '1';
-    const outranked =
-      !Number(domain?.attributes.nofailback) && candidates.some((node) => rankIn(domain, node.name) < rank);
-    if (excluded) return [t('{0} is no longer allowed on {1}.', nameOf(service), owner)];
-    return outranked ? [t('{0} can move: its domain prefers another node to {1}.', nameOf(service), owner)] : [];
-  });
-}
-
 function ImpactNotes({ impact }: { impact: Impact }) {
   const notes = [
     ...[...impact.refusals, ...impact.dangers].map((line) => <Note tone="error">{line}</Note>),
     ...impact.services.map((one) => (
-      <Note tone={one.interrupts ? 'warn' : 'ok'}>
+      <Note tone={!one.interrupts ? 'ok' : one.kind === 'stopped' ? 'error' : 'warn'}>
         {one.lines.map((line) => (
           <p>{translateMessage(line)}</p>
         ))}
       </Note>
     )),
-    ...[...displaced(), ...impact.notices].map((line) => <Note tone="warn">{translateMessage(line)}</Note>),
+    ...impact.notices.map((line) => <Note tone="warn">{translateMessage(line)}</Note>),
   ];
   return notes.length ? <>{notes}</> : <Note tone="ok">{t('No service restarts or moves, and quorum stays.')}</Note>;
 }
@@ -133,7 +116,8 @@ function announce(text: string, warnings: string[]) {
   banner.value = { tone: warnings.length ? 'warn' : 'ok', text: [text, ...warnings].join(' ') };
 }
 
-function ApplyForm({ revision, risky }: { revision: string; risky: boolean }) {
+function ApplyForm({ revision, impact }: { revision: string; impact: Impact }) {
+  const risky = impact.dangers.length > 0;
   async function apply({ comment, force }: Attributes) {
     const { version, warnings } = await api<DraftApplied>('POST', inCluster('/draft/apply'), {
       revision,
@@ -147,6 +131,7 @@ function ApplyForm({ revision, risky }: { revision: string; risky: boolean }) {
   return (
     <SubmitForm verb={isFile() ? t('Save') : t('Apply')} danger={risky} onSubmit={apply}>
       {!isFile() && <Input name="comment" label={t('Reason')} optional help={t('Shown in the history.')} />}
+      <Stranding services={strandedBy(impact)} />
       {risky && <Check name="force" label={t('I accept these risks')} required />}
     </SubmitForm>
   );
@@ -156,7 +141,14 @@ function SendButton() {
   const send = async () => announce(t('The cluster uses the file now.'), await api<string[]>('POST', '/send'));
   const dialog = (
     <Dialog title={t('Send to Cluster')} verb={t('Send to Cluster')} onSubmit={send}>
-      <Loaded from={() => api<Impact>('POST', '/send/preview')}>{(impact) => <ImpactNotes impact={impact} />}</Loaded>
+      <Loaded from={() => api<Impact>('POST', '/send/preview')}>
+        {(impact) => (
+          <>
+            <ImpactNotes impact={impact} />
+            <Stranding services={strandedBy(impact)} />
+          </>
+        )}
+      </Loaded>
     </Dialog>
   );
   return (

@@ -1,12 +1,13 @@
 // Predictions of failures: in a line, and in a dialog with every service.
 import { useState } from 'preact/hooks';
-import { type Outcome, type Prediction } from '../api-types';
-import { t } from '../i18n';
+import { type Impact, type Outcome, type Prediction } from '../api-types';
+import { t, translateMessage } from '../i18n';
 import { nameOf, nodesOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
+import { isFile } from '../state/api';
 import { activeRoot, draft, draftRoot } from '../state/draft';
-import { nodeStatus } from '../state/live';
-import { useForecast } from '../state/what-if';
+import { live, nodeStatus } from '../state/live';
+import { useForecast, useImpact, useLeave } from '../state/what-if';
 import { type Tree } from '../types';
 import { Check, Dialog } from '../ui/dialog';
 import { Button, Note, State, usePaging, Waiting } from '../ui/parts';
@@ -25,10 +26,13 @@ const FATE_TONES = {
   disabled: 'off',
 };
 
+const PREDICTED = /^(enable|disable|stop|restart|relocate|migrate|unfreeze|maintenance-on|maintenance-off)$/;
+
+const few = (names: string[]) =>
+  names.slice(0, MOST_NAMES).join(', ') + (names.length > MOST_NAMES ? ` +${names.length - MOST_NAMES}` : '');
+
 function summary({ verdict, votes, unfenced, services }: Prediction) {
   const named = (fate: string) => services.filter((one) => one.fate === fate).map((one) => shortName(one.service));
-  const few = (names: string[]) =>
-    names.slice(0, MOST_NAMES).join(', ') + (names.length > MOST_NAMES ? ` +${names.length - MOST_NAMES}` : '');
   if (!votes.quorate) return t('Quorum is lost: all services stop.');
   const [stops, waits, moves, starts, down] = ['stops', 'waits', 'moves', 'starts', 'down'].map(named);
   const sentences = [
@@ -45,6 +49,13 @@ function summary({ verdict, votes, unfenced, services }: Prediction) {
 
 export const Verdict = ({ of }: { of: Prediction }) => <State word={summary(of)} tone={VERDICT_TONES[of.verdict]} />;
 
+const Unanswered = ({ error }: { error?: Error }) => (
+  <State
+    tone={error ? 'unknown' : 'busy'}
+    word={error ? `${t('The outcome is unknown.')} ${error.message}` : t('Predicting the effect…')}
+  />
+);
+
 /** The effect of losing nodes, in a line. With `clean`, they leave. */
 export function Loss({ nodes, clean }: { nodes: string[]; clean?: boolean }) {
   const down = nodes.filter((name) => nodeStatus(name)?.state === 'member');
@@ -52,16 +63,72 @@ export function Loss({ nodes, clean }: { nodes: string[]; clean?: boolean }) {
   if (!down.length) return <>{t('Nothing moves.')}</>;
   return (
     <span class="loss" aria-live="polite">
-      {forecast ? (
-        <Verdict of={forecast.predictions[0]} />
-      ) : (
-        <State
-          tone={error ? 'unknown' : 'busy'}
-          word={error ? `${t('The outcome is unknown.')} ${error.message}` : t('Predicting the effect…')}
-        />
-      )}
+      {forecast ? <Verdict of={forecast.predictions[0]} /> : <Unanswered error={error} />}
     </span>
   );
+}
+
+/** The services that run now, and would not afterwards. */
+export const strandedBy = ({ services }: Impact) =>
+  services.filter((one) => one.interrupts && one.kind === 'stopped').map((one) => one.name);
+
+/** Keeps its form from being sent until the user has accepted that these services go down. */
+export const Stranding = ({ services }: { services: string[] }) =>
+  services.length ? (
+    <Check
+      key={services.join()}
+      name=""
+      label={t('I accept that these services go down: {0}', few(services.map(shortName)))}
+      required
+    />
+  ) : null;
+
+/** The predicted effect of a planned action, for its dialog; `ready` once there is nothing more to wait for. */
+export function useConsequences(action: string, subjects: string[], target: string, leaves: boolean) {
+  const down = subjects.filter((name) => leaves && nodeStatus(name)?.state === 'member');
+  const ordered = PREDICTED.test(action) && !isFile() && !!live.value?.status.servicesKnown;
+  const leave = useLeave(down);
+  const impact = useImpact(ordered ? { action, subjects, target } : undefined);
+  const error = leave.error ?? impact.error;
+  const prediction = leave.data?.predictions[0];
+  const others = impact.data?.services.filter((one) => one.interrupts && !subjects.includes(one.name)) ?? [];
+  const meant = (name: string) => /^(disable|stop)$/.test(action) && subjects.includes(name);
+  const stranded = impact.data
+    ? strandedBy(impact.data).filter((name) => !meant(name))
+    : (prediction?.services.filter((one) => /^(stops|waits)$/.test(one.fate)).map((one) => one.service) ?? []);
+  const interrupted = others.map((one) => one.name).filter((name) => !stranded.includes(name));
+  const sentences = [
+    stranded.length && t('Goes down: {0}.', few(stranded.map(shortName))),
+    interrupted.length && t('Is interrupted: {0}.', few(interrupted.map(shortName))),
+  ];
+  const unharmed = /^maintenance/.test(action) ? t('Nothing moves.') : t('No other service is interrupted.');
+  const asked = ordered || down.length > 0;
+  const view = (asked || leaves) && (
+    <>
+      <p class="loss" aria-live="polite">
+        {prediction ? (
+          <Verdict of={prediction} />
+        ) : impact.data ? (
+          <State word={sentences.filter(Boolean).join(' ') || unharmed} tone={stranded.length ? 'error' : 'ok'} />
+        ) : asked ? (
+          <Unanswered error={error} />
+        ) : (
+          t('Nothing moves.')
+        )}
+      </p>
+      {impact.data?.services
+        .filter((one) => stranded.includes(one.name))
+        .slice(0, MOST_NAMES)
+        .map((one) => (
+          <code>{one.lines[0]}</code>
+        ))}
+      {impact.data?.notices.map((line) => (
+        <Note tone="warn">{translateMessage(line)}</Note>
+      ))}
+      <Stranding services={stranded} />
+    </>
+  );
+  return { view, ready: !asked || !!(prediction || impact.data || error) };
 }
 
 /** Check boxes for what can still fail in a configuration, and what is ticked. */

@@ -1,7 +1,7 @@
 // The server's answers to where services can run and would run. They are asked again when the cluster changes.
 import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { type Forecast, type PredictionsPlaces } from '../api-types';
+import { type Forecast, type Impact, type PredictionsPlaces } from '../api-types';
 import { api, inCluster } from './api';
 import { draft } from './draft';
 import { live, now } from './live';
@@ -30,7 +30,7 @@ const halfMinute = computed(() => Math.floor(now.value / 30_000));
 /** Asks once the key has been the same for the delay, and never twice at a time. An empty path asks nothing. */
 function useAnswer<T>(path: string, version: string, delayMs: number) {
   const key = path + version;
-  const [last, setLast] = useState<{ key?: string; data?: T; error?: Error }>({});
+  const [last, setLast] = useState<{ key?: string; path?: string; data?: T; error?: Error }>({});
   const [busy, setBusy] = useState(false);
   useEffect(() => {
     if (!path || busy || last.key === key) return;
@@ -38,8 +38,8 @@ function useAnswer<T>(path: string, version: string, delayMs: number) {
       setBusy(true);
       setLast(
         await api<T>('GET', path).then(
-          (data) => ({ key, data }),
-          (error) => ({ key, error }),
+          (data) => ({ key, path, data }),
+          (error) => ({ key, path, error }),
         ),
       );
       setBusy(false);
@@ -56,11 +56,29 @@ export function usePlaces(wanted = true) {
   return { places: path ? data && new Map(data.map((one) => [one.service, one])) : new Map<string, never>(), error };
 }
 
+const pathOf = (route: string, query?: object) =>
+  query
+    ? inCluster(
+        `/${route}?${new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value ?? '')]))}`,
+      )
+    : '';
+
+/** The answer for a dialog. That of a moment ago stays while a new one loads, so that the dialog keeps still. */
+function useSteady<T>(path: string) {
+  const last = useAnswer<T>(path, situation.value, 0);
+  return path && last.path === path ? last : { data: undefined, error: undefined };
+}
+
+export const useImpact = (order?: { action: string; subjects: string[]; target: string }) =>
+  useSteady<Impact>(pathOf('effect', order));
+
+export const useLeave = (down: string[]) =>
+  useSteady<Forecast>(pathOf('what-if', down.length ? { down, clean: true } : undefined));
+
 /** The forecast for the cluster as it is now; nothing while that loads. */
 export function useForecast(supposed: Supposition | undefined, delayMs = 200, version = '') {
-  const query = new URLSearchParams(Object.entries(supposed ?? {}).map(([name, value]) => [name, String(value ?? '')]));
   const { data, error, current, retry } = useAnswer<Forecast>(
-    supposed ? inCluster('/what-if?' + query) : '',
+    pathOf('what-if', supposed),
     situation.value + version + (supposed?.draft ? draft.value?.revision : ''),
     delayMs,
   );

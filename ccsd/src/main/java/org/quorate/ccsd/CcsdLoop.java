@@ -116,7 +116,7 @@ final class CcsdLoop implements Closeable {
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
         this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
-                List.of(new LinkRemoval(paths)));
+                new NextQuorum(paths), List.of(new LinkRemoval(paths)));
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);

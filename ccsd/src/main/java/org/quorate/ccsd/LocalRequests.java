@@ -45,10 +45,12 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private final VersionHistory history;
     private final PeerClient peers;
     private final RingInUse ring;
+    private final NextQuorum votes;
     private final List<UpdateCheck> checks;
 
     LocalRequests(CcsdLoop loop, String node, ConfigStore store, VersionHistory history, PeerClient peers,
-            RingInUse ring, List<UpdateCheck> checks) {
+            RingInUse ring, NextQuorum votes, List<UpdateCheck> checks) {
+        this.votes = votes;
         this.checks = checks;
         this.ring = ring;
         this.loop = loop;
@@ -194,7 +196,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             var now = loop.active().document().config();
             var dangers = new ArrayList<String>();
             if (!update.force() && epoch.quorate()) {
-                dangers.addAll(new ClusterChange(epoch, now, next.config()).dangers());
+                dangers.addAll(new ClusterChange(epoch, now, next.config(), votes.by(now, next.config())).dangers());
                 checks.forEach(check -> dangers.addAll(check.dangers(now, next.config())));
             }
             if (dangers.isEmpty()) {

@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.wire.internal.ServiceFacts;
 
 /**
@@ -67,6 +68,14 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
             return !role.equals("replica") ? this
                     : new Instance(service, node, state, score, note, role, replica.canTakeOver(), replica.lagBytes());
         }
+    }
+
+    /** The same with further findings. */
+    public ClusterStatus with(List<HealthProblem> more) {
+        return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
+                instances, new Evidence(evidence.configured(), evidence.causes(),
+                        Stream.concat(evidence.findings().stream(), more.stream()).toList(), evidence.waits(),
+                        evidence.accepted(), evidence.fenceTestedMs()));
     }
 
     /** Whether this node is a member. */

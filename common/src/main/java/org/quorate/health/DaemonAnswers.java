@@ -79,7 +79,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
         var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
         var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(),
-                        config.stream().flatMap(file -> new Readiness(file, all, known, members).all()))
+                        config.stream().flatMap(file -> new SinglePoints(file).all()))
                 .flatMap(some -> some)
                 .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))
                 .map(problem -> problem.because(scrub.apply(problem.cause()))

@@ -34,7 +34,8 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "");
     }
 
-    HealthProblem because(String why) {
+    /** The same with this cause. */
+    public HealthProblem because(String why) {
         return observed(why, sinceMs, seenBy);
     }
 
@@ -42,7 +43,8 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         return observed(cause, ms, seenBy);
     }
 
-    HealthProblem seenBy(String node) {
+    /** The same as that node has seen it. */
+    public HealthProblem seenBy(String node) {
         return observed(cause, sinceMs, node);
     }
 
@@ -73,6 +75,11 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     /** Equal for the same problem at another time or from another node. */
     List<Object> identity() {
         return List.of(kind, subject, names);
+    }
+
+    /** Whether it is of one of these kinds. */
+    public boolean is(ProblemKind... kinds) {
+        return Stream.of(kinds).anyMatch(one -> one.text().equals(kind));
     }
 
     /** Its severity. */

@@ -1,11 +1,8 @@
 package org.quorate.health;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,16 +27,6 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                 .map(one -> (one.service().isEmpty() ? ProblemKind.of(one.kind()).ofNode(member.node())
                         : ProblemKind.of(one.kind()).ofService(one.service(), member.node()))
                         .because(one.why()).seenBy(member.node()));
-    }
-
-    /** The nodes that lack something, by service. */
-    Map<String, Set<String>> lacking() {
-        var nodes = new HashMap<String, Set<String>>();
-        reports.forEach(report -> report.lacks()
-                .forEach(one -> nodes.computeIfAbsent(one.service(), _ -> new HashSet<>()).add(report.node())));
-        probes.forEach(member -> member.obstacles()
-                .forEach(one -> nodes.computeIfAbsent(one.service(), _ -> new HashSet<>()).add(member.node())));
-        return nodes;
     }
 
     private List<HealthProblem> of(NodeReadiness report) {

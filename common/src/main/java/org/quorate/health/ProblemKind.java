@@ -22,6 +22,8 @@ public enum ProblemKind {
             "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
     FENCING_UNTESTED(Severity.UNKNOWN, "{0} has not tested the fence devices",
             "Remove the cause, then run quorate check --now again."),
+    UNPREDICTED(Severity.UNKNOWN, "It is not known whether the cluster would survive a failure",
+            "Try again. If this lasts, quorate check --if-down with a node's name shows the error."),
     OVERRIDE_RUNS_TWICE(Severity.CRITICAL, "An override has left out {0}, which would run the services twice",
             ProblemKind.KEEP_OFF),
     OVERRIDE_TAKES_OVER(Severity.CRITICAL,
@@ -111,6 +113,9 @@ public enum ProblemKind {
     NO_NETWORK(Severity.WARNING, "{1} has no working link for an address of {0}",
             "The service cannot start there. Check the cable and the switch port, and that an interface is up in the"
                     + " address's network."),
+    NO_FAILOVER(Severity.WARNING, "{0} would not come back if {1} failed",
+            "Make room for it on another node, or relax its rules. quorate check --if-down {1} shows the whole"
+                    + " effect."),
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
     FILE_DIFFERS(Severity.WARNING, "cluster.conf on {0} is not the active one",
@@ -118,6 +123,9 @@ public enum ProblemKind {
     RELEASE_DIFFERS(Severity.WARNING, "The nodes run different releases",
             "Upgrade the older ones, and restart their daemons."),
     SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, clustat --why {0} says what it waits for."),
+    PREDICTING(Severity.BUSY, "The failure of each node is being predicted", "This takes a few seconds."),
+    UNPREDICTABLE(Severity.NOTICE, "The outcome of a failure of {0} cannot be predicted",
+            "An event script or an election among agents decides it. Test that failure."),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
     SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
             "If both fail together, services wait for a person. Add a second fence method."),
@@ -179,17 +187,18 @@ public enum ProblemKind {
         return Stream.of(Exclusion.Harm.values()).anyMatch(harm -> of(harm).text().equals(problem.kind()));
     }
 
-    HealthProblem ofCluster(String... names) {
+    /** A problem of the whole cluster. */
+    public HealthProblem ofCluster(String... names) {
         return of("", Stream.of(names));
     }
 
     /** The node is the first name. */
-    HealthProblem ofNode(String node, String... more) {
+    public HealthProblem ofNode(String node, String... more) {
         return of(node, Stream.concat(Stream.of(node), Stream.of(more)));
     }
 
     /** The service is the first name, as people type it. */
-    HealthProblem ofService(String service, String... more) {
+    public HealthProblem ofService(String service, String... more) {
         return of(service, Stream.concat(Stream.of(typed(service)), Stream.of(more)));
     }
 

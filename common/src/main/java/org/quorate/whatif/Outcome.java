@@ -1,6 +1,7 @@
 package org.quorate.whatif;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One service in a prediction.
@@ -17,6 +18,11 @@ public record Outcome(String service, String fate, String from, List<String> to,
     /** Whether this is its fate. */
     public boolean is(Fate one) {
         return fate.equals(one.text());
+    }
+
+    /** Whether its reason is one of these. */
+    public boolean isFor(Remark... reasons) {
+        return Stream.of(reasons).anyMatch(one -> one.text().equals(reason));
     }
 
     /** Whether the failure ends it. */

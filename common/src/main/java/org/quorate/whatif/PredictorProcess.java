@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
@@ -16,13 +18,32 @@ import org.quorate.wire.Cbor;
 /**
  * The program {@code what-if}, run for one question. A process of its own has the cores of all daemons on its class
  * path, and takes neither time nor memory from a daemon.
+ *
+ * @param daemonLimit how long each daemon may take to answer the program
+ * @param limit       how long the program may take
  */
-public record PredictorProcess(Paths paths, Duration daemonLimit) {
+public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit) {
+    /** The argument for a {@link Plan}. */
+    public static final String PLAN = "plan";
+    /** The argument for {@link Risks}. */
+    public static final String RISKS = "risks";
+    /** A time for the daemons that a busy node does not exceed. */
+    public static final Duration PATIENT = Duration.ofSeconds(5);
     /** The exit status with which the program refuses a question; its output is then the reason. */
     public static final int REFUSED = 2;
 
     private static final Duration LIMIT = Duration.ofSeconds(120);
     private static final int MOST_BYTES = 32 << 20;
+
+    /** One that may take two minutes. */
+    public PredictorProcess(Paths paths, Duration daemonLimit) {
+        this(paths, daemonLimit, LIMIT);
+    }
+
+    /** One for a command that only warns, and must not be held up for long. */
+    public static PredictorProcess beforeAction(Paths paths) {
+        return new PredictorProcess(paths, Duration.ofSeconds(2), Duration.ofSeconds(10));
+    }
 
     /** A question or a forecast as the text that goes through the pipes. */
     public static String encode(Record message) {
@@ -44,25 +65,58 @@ public record PredictorProcess(Paths paths, Duration daemonLimit) {
      * @throws IOException with one line, if the question cannot be answered
      */
     public Forecast ask(Question question) throws IOException {
-        var builder = new ProcessBuilder("nice", program().toString(), Long.toString(daemonLimit.toSeconds()));
-        builder.environment().put(Paths.ENVIRONMENT, paths.root().toString());
-        var child = ChildProcess.start(builder);
-        var out = new CapturedOutput(MOST_BYTES);
-        var errors = new CapturedOutput(MOST_BYTES);
-        child.copyOutputTo(out);
-        child.copyErrorsTo(errors);
-        child.feed(encode(question), _ -> { });
+        return run(List.of(), question, Forecast.class);
+    }
+
+    /** The effect of a plan on the running cluster, or why it is unknown. */
+    public Preview preview(Plan plan) {
         try {
-            int status = child.await(LIMIT).orElseThrow(() -> new IOException("the prediction took more than "
-                    + LIMIT.toSeconds() + " s; try it on a node with less load"));
-            if (status != 0) {
-                throw new IOException(status == REFUSED ? out.text(UTF_8).strip() : "the prediction failed: "
-                        + errors.text(UTF_8).lines().findFirst().orElse("exit status " + status));
+            return run(List.of(PLAN), plan, Preview.class);
+        } catch (IOException failed) {
+            return Preview.unknown(failed.getMessage());
+        }
+    }
+
+    /**
+     * Starts the prediction of each member's failure, so that it runs while the caller reads the status.
+     *
+     * @throws IOException if the program cannot be started
+     */
+    Running beginRisks() throws IOException {
+        return start(List.of(RISKS));
+    }
+
+    private <T> T run(List<String> mode, Record question, Class<T> answer) throws IOException {
+        return start(mode).answer(question, answer);
+    }
+
+    private Running start(List<String> mode) throws IOException {
+        var builder = new ProcessBuilder(Stream.concat(Stream.of("nice", program().toString(),
+                Long.toString(daemonLimit.toSeconds())), mode.stream()).toList());
+        builder.environment().put(Paths.ENVIRONMENT, paths.root().toString());
+        return new Running(ChildProcess.start(builder), limit);
+    }
+
+    /** The program, which waits for its question. */
+    record Running(ChildProcess child, Duration limit) {
+        <T> T answer(Record question, Class<T> type) throws IOException {
+            var out = new CapturedOutput(MOST_BYTES);
+            var errors = new CapturedOutput(MOST_BYTES);
+            child.copyOutputTo(out);
+            child.copyErrorsTo(errors);
+            child.feed(encode(question), _ -> { });
+            try {
+                int status = child.await(limit).orElseThrow(() -> new IOException("the prediction took more than "
+                        + limit.toSeconds() + " s; try it on a node with less load"));
+                if (status != 0) {
+                    throw new IOException(status == REFUSED ? out.text(UTF_8).strip() : "the prediction failed: "
+                            + errors.text(UTF_8).lines().findFirst().orElse("exit status " + status));
+                }
+                return decode(out.text(UTF_8), type);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted");
             }
-            return decode(out.text(UTF_8), Forecast.class);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
         }
     }
 

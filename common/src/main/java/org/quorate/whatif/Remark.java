@@ -26,6 +26,7 @@ public enum Remark {
     NO_RGMANAGER("rgmanager on this node does not tell where the services are. Start or restart it."),
     IN_TURN("Quorum would hold if they failed one at a time, each fenced before the next."),
     LAST_TWO("If the two nodes only lose contact, fencing decides which one goes on."),
+    CANNOT_RECORD("The members that cannot store their voting record fail too."),
     SCORES("Primaries are chosen by the present scores, which agents may change.");
 
     private final String text;

@@ -28,7 +28,6 @@ class HealthTest {
             well     | stop on n1 to recover: x, long ago                   |
             well     | instances primary replica replica                    |
             well     | disk votes                                           |
-            well     | restricted to n1 n2                                  |
             well     | one link, n2 fenced by pdu                           | single-fence-device single-link
             busy     | web stopped, moving                                  | service-busy
             busy     | web starting                                         | service-busy
@@ -67,9 +66,6 @@ class HealthTest {
             warning  | n2 link                                              | link-down
             warning  | disk dead                                            | disk-without-votes no-spare-vote
             warning  | n2 behind                                            | version-differs
-            warning  | n2 fenced by nothing, n3 fenced by person            | no-fencing no-fencing
-            warning  | restricted to n1                                     | no-second-node
-            warning  | restricted to n1 n2, n2 maintained                   | maintenance no-second-node
             well     | stop on n1 to recover: x, unfreeze: y                |
             well     | web disabled, n2 lacks /x                            |
             busy     | web stopped, added                                   | service-busy
@@ -78,9 +74,7 @@ class HealthTest {
             warning  | check fails, alone                                   | fence-device-fails
             warning  | one outlet, alone                                    | fence-settings
             warning  | n2 lacks /x -p hunter2                               | node-lacks
-            warning  | n2 lacks /x, n3 lacks /y                             | no-ready-node node-lacks node-lacks
-            warning  | n2 lacks /x, restricted to n1 n2                     | no-ready-node node-lacks
-            warning  | n2 lacks /x, n3 maintained                           | maintenance no-ready-node node-lacks
+            warning  | n2 lacks /x, n3 lacks /y                             | node-lacks node-lacks
             warning  | n3 boots /x, web disabled                            | starts-at-boot
             warning  | n3 newer                                             | release-differs
             warning  | n3 edited                                            | file-differs
@@ -153,10 +147,10 @@ class HealthTest {
     @CsvSource(delimiter = '|', textBlock = """
         # facts, besides that n2 and n3 are offline                      | the kinds that ask for nodes
           n1 expects 1, n1 risks IN_FORCE RUN_TWICE                      | override-runs-twice node-absent no-spare-vote
-          n1 expects 1, n1 risks IN_FORCE TAKE_OVER, restricted to n1 n2 | override-takes-over no-second-node
+          n1 expects 1, n1 risks IN_FORCE TAKE_OVER                      | override-takes-over node-absent no-spare-vote
           n1 expects 1, n1 risks IN_FORCE RUN_TWICE, disk dead           | disk-without-votes
           n1 risks IN_FORCE RUN_TWICE                                    | no-quorum node-absent
-          n1 expects 1, restricted to n1 n2                              | node-absent no-spare-vote no-second-node
+          n1 expects 1                                                   | node-absent no-spare-vote
           n1 offline                                                     | stopped
         """)
     void advisesToStartANodeOnlyWithItsLink(String facts, String kinds) {

@@ -63,16 +63,6 @@ final class ConfigurationSource {
         return config;
     }
 
-    /**
-     * The services of a cluster.conf that may never be in force, by the agents that are installed now.
-     *
-     * @throws IOException when it is of no use, with one line that says what is the matter
-     */
-    ServiceConfiguration considered(byte[] document) throws IOException {
-        var cluster = ClusterConfig.read(document).toStart().orRefuse("cluster.conf");
-        return ServiceConfiguration.read(cluster, agents(cluster.root()));
-    }
-
     /** The bytes of an edition that was read; none if it was not. */
     byte[] of(int edition) {
         synchronized (documents) {

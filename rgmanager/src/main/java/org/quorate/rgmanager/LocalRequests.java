@@ -11,10 +11,12 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.config.ClusterConfig;
 import org.quorate.health.Withheld;
-import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.watch.RunningChecks;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -27,7 +29,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private static final RgReply NOT_ROOT = new RgReply.Ended(ServiceResult.PERMISSION, 0, "only root may do that");
 
     private final Consumer<ServicesEvent> eventQueue;
-    private final Reading reading;
+    private final PredictorProcess predictor;
     private final RunningChecks checks;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
@@ -35,27 +37,16 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
 
     private record Open(Session<RgReply, RgEvent> session, long id) {}
 
-    /** How the services of a cluster.conf are read. */
-    @FunctionalInterface
-    interface Reading {
-        /**
-         * Reads them.
-         *
-         * @throws IOException when it is of no use, with one line that says what is the matter
-         */
-        ServiceConfiguration read(byte[] document) throws IOException;
-    }
-
-    LocalRequests(Consumer<ServicesEvent> eventQueue, Reading reading, RunningChecks checks) {
+    LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks) {
         this.eventQueue = eventQueue;
-        this.reading = reading;
+        this.predictor = predictor;
         this.checks = checks;
     }
 
     @Override
     public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
         boolean changes = switch (request) {
-            // Reading a configuration has agents run.
+            // A preview runs agents for their metadata, and shows values of cluster.conf.
             case RgRequest.Act _, RgRequest.SetLock _, RgRequest.EffectQuery _ -> true;
             case RgRequest.ServicesQuery _, RgRequest.ManagersQuery _, RgRequest.LockQuery _,
                     RgRequest.ExplainQuery _, RgRequest.AgreedQuery _, RgRequest.Subscribe _,
@@ -70,7 +61,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         }
         long question = open(session, id);
         if (request instanceof RgRequest.EffectQuery(var document)) {
-            considered(question, document);
+            answer(question, effectOf(document));
         } else {
             eventQueue.accept(new ServicesEvent.Asked(question, request));
         }
@@ -95,12 +86,15 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         return question;
     }
 
-    private void considered(long question, byte[] document) {
+    private RgReply effectOf(byte[] document) {
         try {
-            eventQueue.accept(new ServicesEvent.EffectAsked(question, reading.read(document)));
+            ClusterConfig.read(document).toStart().orRefuse("cluster.conf");
         } catch (IOException useless) {
-            answer(question, new RgReply.Ended(ServiceResult.INVALID, 0, useless.getMessage()));
+            return new RgReply.Ended(ServiceResult.INVALID, 0, useless.getMessage());
         }
+        var preview = predictor.preview(Plan.update(document));
+        return preview.unknown().isEmpty() ? new RgReply.Effect(preview.services(), preview.remarks())
+                : new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, preview.unknown());
     }
 
     @Override

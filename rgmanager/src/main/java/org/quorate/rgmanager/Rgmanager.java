@@ -30,6 +30,7 @@ import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.system.Rebooter;
+import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.ReadOnlyServer;
@@ -84,7 +85,7 @@ public final class Rgmanager {
         var cman = cman();
         try {
             int self = cman.status().nodeId();
-            loop.set(new ServicesLoop(self, before, source::considered));
+            loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT)));
             var locks = locks();
             var active = new ActiveMark(context.paths());
             active.set();

@@ -27,6 +27,7 @@ import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
+import org.quorate.whatif.PredictorProcess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -74,12 +75,12 @@ final class ServicesLoop implements Closeable {
             ActiveMark active, ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
-    ServicesLoop(int self, ServiceConfiguration configuration, LocalRequests.Reading reading) {
+    ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor) {
         var clock = Clock.MONOTONIC;
         var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
-        localRequests = new LocalRequests(this::tell, reading, checks);
+        localRequests = new LocalRequests(this::tell, predictor, checks);
     }
 
     ServicesLoop start(Links through) {

@@ -34,6 +34,9 @@ import org.quorate.daemon.StartFailure;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessSession;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Preview;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -196,18 +199,21 @@ class RgmanagerTest {
     }
 
     @Test
-    void previewChangesNothing() throws Exception {
+    void thePreviewIsThatOfThePredictor() throws Exception {
         start();
         awaitState(ServiceState.STARTED);
-        byte[] present = Files.readAllBytes(paths.clusterConf());
-        configure(2, "<service name=\"db\"/>");
-        byte[] other = Files.readAllBytes(paths.clusterConf());
+        byte[] document = Files.readAllBytes(paths.clusterConf());
+        var changes = List.of(new ServiceChange(WEB, ServiceChange.Kind.STOPPED, 1, "so", List.of()));
+        var program = Files.createDirectories(paths.at("usr/lib/quorate")).resolve("what-if");
         try (var rgmanager = RgClient.connect(paths, "test")) {
-            assertThat(rgmanager.effectOf(other).services()).flatExtracting(c -> c.lines(id -> "n" + id))
-                    .containsExactly("service:web on n1 stops and is removed: it is not in the new configuration",
-                            "service:db is new: it starts where its policy allows");
-            assertThat(rgmanager.effectOf(present).services()).extracting(ServiceChange::kind)
-                    .containsExactly(ServiceChange.Kind.UNTOUCHED);
+            assertThatThrownBy(() -> rgmanager.effectOf(document)).isInstanceOf(RefusedException.class)
+                    .hasMessageContaining("the prediction failed");
+            Files.writeString(program, "#!/bin/sh\ncat > " + root + "/plan\necho "
+                    + PredictorProcess.encode(new Preview(List.of(), changes, List.of(), "")));
+            Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+            assertThat(rgmanager.effectOf(document).services()).isEqualTo(changes);
+            assertThat(PredictorProcess.decode(Files.readString(root.resolve("plan")), Plan.class).draft())
+                    .isEqualTo(document);
             assertThatThrownBy(() -> rgmanager.effectOf("<cluster/>".getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(RefusedException.class).hasMessageContaining("cluster.conf:1:");
         }

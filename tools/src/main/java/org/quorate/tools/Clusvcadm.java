@@ -30,8 +30,10 @@ import org.quorate.tools.cman.ClusterWaits;
 import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
 import org.quorate.tools.service.OrderOptions;
+import org.quorate.tools.service.OrderWarnings;
 import org.quorate.tools.service.ServiceWait;
 import org.quorate.tools.service.SettleWait;
+import org.quorate.whatif.Plan;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -277,10 +279,17 @@ public final class Clusvcadm {
             out.println("'" + node.get().name() + "' is offline");
             return 1;
         }
+        warn(node.map(CmanReply.Node::name).orElse(""), nodes);
         if (order.isPresent()) {
             return give(order.get(), node);
         }
         return ask(force ? ServiceRequest.FORCE : request.get(), ServiceName.parse(service), node, nodes);
+    }
+
+    private void warn(String node, List<CmanReply.Node> nodes) {
+        order.map(options -> options.step(node)).orElseGet(() -> OrderWarnings.actionOf(request.get()).map(action ->
+                new Plan.Step(action, service, action == Plan.Action.ENABLE && !domain && node.isEmpty() ? Plan.HERE
+                        : node))).ifPresent(step -> OrderWarnings.of(paths, step, nodes).forEach(err::println));
     }
 
     private List<CmanReply.Node> nodes() throws IOException, RefusedException {

@@ -23,6 +23,7 @@ import org.quorate.tools.cman.Deadline;
 import org.quorate.tools.cman.Failure;
 import org.quorate.tools.cman.Join;
 import org.quorate.tools.cman.Leave;
+import org.quorate.tools.cman.LeaveWarning;
 import org.quorate.tools.cman.NodesText;
 import org.quorate.tools.cman.Reload;
 import org.quorate.tools.cman.ServicesText;
@@ -127,7 +128,12 @@ public final class CmanTool {
     private void perform(CmanToolOptions options) throws Failure, IOException {
         switch (options.operation()) {
             case "join" -> new Join(paths, cman, environment, err).run(options);
-            case "leave" -> new Leave(cman, err).run(options);
+            case "leave" -> {
+                if (!options.remove()) {
+                    LeaveWarning.of(paths).ifPresent(err::println);
+                }
+                new Leave(cman, err).run(options);
+            }
             case "kill" -> new Changes(cman, err).kill(options);
             case "expected" -> new Changes(cman, err).expected(options);
             case "votes" -> new Changes(cman, err).votes(options);

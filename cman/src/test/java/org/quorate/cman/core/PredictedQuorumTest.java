@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
@@ -20,6 +21,7 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.time.Chance;
 import org.quorate.whatif.Prediction;
 
@@ -58,6 +60,49 @@ class PredictedQuorumTest {
                 lost.forEach(id -> ask(new CmanRequest.ReportFenced(new NodeId(id), status().epoch(), "agent")));
             }
         }
+    }
+
+    /** A file is the votes of n1, n2 and so on, followed by an option. The members are the first nodes. */
+    @ParameterizedTest(name = "{5}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # now       | members | next            | then | needed | because
+        111         | 3       | 111             | 3    | 2      | nothing changes
+        111         | 2       | 11111           | 2    | 2      | added nodes have no votes yet
+        111         | 2       | 11111 expect=5  | 2    | 2      | nor if expected_votes counts them
+        1111        | 3       | 111             | 3    | 2      | a removed node's vote goes
+        111         | 2       | 113             | 2    | 3      | an absent node gets more votes
+        111         | 2       | 311             | 4    | 3      | a member gets more votes
+        111         | 3       | 111 expect=5    | 3    | 3      | votes that nobody has
+        111         | 2       | 111 disk=2      | 2    | 3      | a new disk is not present yet
+        111 disk=2  | 1       | 111 disk=3      | 4    | 4      | a present disk gets more votes
+        111         | 2       | 11 two_node     | 2    | 1      | each of two
+        11 two_node | 2       | 111             | 2    | 2      | the end of two_node
+        1111        | 4       | 1111 last       | 5    | 3      | the lowest id breaks a tie
+        11111 last  | 3       | 11115 last      | 3    | 2      | a fenced node's votes stay away
+        """)
+    void countsTheMembersByTheVotesOfAnUpdate(String now, int members, String next, int then, int needed,
+            String because) throws IOException {
+        var config = file(now);
+        var absent = config.nodes().stream().skip(members).map(NodeConfig::name).toList();
+
+        assertThat(new SupposedClusters().started(config).without(absent, false).fenced().proposed(file(next)))
+                .as(because).contains(new Prediction.Votes(then >= needed, then, needed));
+    }
+
+    private static ClusterConfig file(String words) throws IOException {
+        String votes = words.split(" ")[0];
+        var option = words.substring(votes.length()).strip().split("=");
+        String nodes = IntStream.rangeClosed(1, votes.length()).mapToObj(id ->
+                "<clusternode name='n%d' nodeid='%d' votes='%c'/>".formatted(id, id, votes.charAt(id - 1)))
+                .collect(Collectors.joining());
+        return ClusterConfig.read(("<cluster name='a' config_version='1'><clusternodes>" + nodes + "</clusternodes>"
+                + switch (option[0]) {
+                    case "expect" -> "<cman expected_votes='" + option[1] + "'/>";
+                    case "disk" -> "<quorumd label='q' votes='" + option[1] + "'/>";
+                    case "two_node" -> "<cman two_node='1' expected_votes='1'/>";
+                    case "last" -> "<cman last_node_standing='1'/>";
+                    default -> "";
+                } + "</cluster>").getBytes(UTF_8)).orRefuse("test");
     }
 
     private static ClusterConfig config(Chance chance) throws IOException {

@@ -28,6 +28,9 @@ import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Remark;
 import org.quorate.whatif.Scenario;
 import org.quorate.whatif.model.QuorumModel;
@@ -142,6 +145,57 @@ class ForecasterTest {
         var forecast = forecaster(Observation.offline(config(nodes, sections))).forecast(List.of(), Optional.empty());
         assertThat(List.of(forecast.spareNodes(), forecast.spareNodesWithoutDisk()))
                 .containsExactly(spare, withoutDisk);
+    }
+
+    /** The one service, a, runs on n1, and has this outcome if n1 fails. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            # nodes | sections | finding           | fate    | reason      | problems
+            111     | ""       |                   | MOVES   |             |
+            1-m     | ""       |                   | MOVES   |             | no-fencing n2; no-fencing n3
+            ---     | <fence_daemon watchdog='/w'/> | | MOVES |            | no-fencing n2; no-fencing n3
+            1-      | ""       |                   | STOPS   | NO_QUORUM   | no-fencing n2; no-spare-vote n1, n2
+            111     | ""       | STATE_READ_ONLY   | STOPS   | NO_QUORUM   |
+            111     | ""       |                   | STOPS   | NO_NODE     | no-failover a n1
+            111     | d        |                   | STOPS   | NO_NODE     | no-second-node a n1 d
+            111     | ""       | SCRIPT_UNUSABLE   | STOPS   | NOT_STARTED | no-ready-node a n1 n2
+            111     | ""       |                   | STOPS   | NO_PRIMARY  | no-fit-replica a n1
+            111     | ""       |                   | STOPS   | RACE        | no-failover a n1
+            111     | ""       |                   | STOPS   | FROZEN      |
+            111     | ""       |                   | UNKNOWN | SCRIPT      | unpredictable n1
+            """)
+    void predictionsBecomeProblems(String nodes, String sections, ProblemKind finding, Fate fate, Remark reason,
+            String expected) throws IOException {
+        var config = config(nodes, !sections.equals("d") ? sections : "<rm><failoverdomains><failoverdomain name='d'"
+                + " restricted='1'><failoverdomainnode name='n1'/></failoverdomain></failoverdomains>"
+                + "<service name='a' domain='d'/></rm>");
+        var outcome = new Outcome("service:a", fate.text(), "n1", List.of(), List.of(),
+                reason == null ? "" : reason.text(), "");
+        var seen = with(running(config, nodes.length(), 0, Optional.empty()), finding);
+
+        var problems = Readiness.of(seen, ServiceLoader.load(QuorumModel.class).findFirst().orElseThrow(),
+                Optional.of(loss -> loss.nodes().contains("n1") ? List.of(outcome) : List.of()));
+
+        assertThat(problems.stream().map(one -> one.kind() + " " + String.join(" ", one.names()))
+                .collect(Collectors.joining("; "))).isEqualTo(expected == null ? "" : expected);
+    }
+
+    /** With a finding about n2 instead of the others. */
+    private static Observation with(Observation seen, ProblemKind kind) {
+        var findings = Stream.ofNullable(kind).map(one -> one == ProblemKind.STATE_READ_ONLY ? one.ofNode("n2")
+                : one.ofService("service:a", "n2")).toList();
+        assertThat(findings).allMatch(Observation::bearsOnPredictions);
+        return seen.with(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"111, 1, critical 1/2 CANNOT_RECORD", "111, 1c, critical 1/2 CANNOT_RECORD", "111, 2, ok 2/2",
+        "11111, 1, ok 3/3 CANNOT_RECORD"})
+    void aMemberThatCannotStoreItsRecordFailsWithAnyOther(String nodes, String down, String expected)
+            throws IOException {
+        var seen = running(config(nodes, ""), nodes.length(), 0, Optional.empty());
+
+        assertThat(predict(with(seen, ProblemKind.STATE_READ_ONLY), down)).isEqualTo(expected);
     }
 
     @Test

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Plan;
 
 /** rgmanager's decisions, applied to clusters that are only supposed. */
 public interface ServiceModel {
@@ -27,4 +28,7 @@ public interface ServiceModel {
 
     /** The outcomes of any loss, by the agents that are installed below these paths. */
     Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException;
+
+    /** The effect of the origin's draft, and then of these orders. */
+    RgReply.Effect effect(Origin origin, List<Plan.Step> orders, Paths paths) throws IOException, InterruptedException;
 }

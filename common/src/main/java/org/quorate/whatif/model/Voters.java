@@ -1,6 +1,7 @@
 package org.quorate.whatif.model;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.whatif.Prediction;
 
@@ -20,6 +21,9 @@ public interface Voters {
 
     /** The cluster after an update. Nodes and a disk that it adds have joined; those that it removes have left. */
     Voters updated(ClusterConfig next);
+
+    /** The count of the present members by the votes that an update asks for; empty without quorum. */
+    Optional<Prediction.Votes> proposed(ClusterConfig next);
 
     /** The cluster after these nodes, and perhaps the disk, have failed; before any fencing. */
     Voters without(List<String> nodes, boolean disk);

@@ -22,7 +22,8 @@ record FencingOutlook(Observation seen, List<String> unarmed) {
                 .map(why -> new Prediction.Unfenced(node, why.text())))).toList();
     }
 
-    private Optional<Remark> obstacle(String node, Voters remaining) {
+    /** Why the remaining members could not fence a node. */
+    Optional<Remark> obstacle(String node, Voters remaining) {
         if (WatchdogConfig.of(seen.config()).isPresent() && !unarmed.contains(node) && !remaining.takingOver()) {
             return Optional.empty();
         }
@@ -40,9 +41,8 @@ record FencingOutlook(Observation seen, List<String> unarmed) {
 
     /** A check says nothing about settings that a draft has changed. */
     private boolean isBroken(String node, FenceDevice device) {
-        var kinds = List.of(ProblemKind.FENCE_DEVICE_FAILS.text(), ProblemKind.WRONG_PLUG.text());
-        return seen.findings().stream()
-                .anyMatch(one -> kinds.contains(one.kind()) && one.names().equals(List.of(node, device.name())))
+        return seen.findings().stream().filter(one -> one.is(ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG))
+                .anyMatch(one -> one.names().equals(List.of(node, device.name())))
                 && methods(seen.origin().config(), node).anyMatch(method -> method.devices().contains(device));
     }
 

@@ -2,10 +2,12 @@ package org.quorate.whatif.program;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.cli.ShortList;
 import org.quorate.config.QuorumDiskConfig;
@@ -59,13 +61,27 @@ final class Forecaster {
                 scenarios.stream().map(scenario -> predict(scenario, services)).toList());
     }
 
+    /** Whether neither a method nor a watchdog would fence a node, even if quorum held without it. */
+    boolean lacksFencing(String node) {
+        return fencing.obstacle(node, before.without(List.of(node), false)).equals(Optional.of(Remark.NO_METHOD));
+    }
+
     private int spareNodes(boolean diskFails) {
         var members = before.members();
         return (int) IntStream.range(0, members.size()).takeWhile(count ->
                 before.without(members.subList(0, count), diskFails).votes().quorate()).count() - 1;
     }
 
-    private Prediction predict(Scenario scenario, Optional<Function<ServiceModel.Loss, List<Outcome>>> services) {
+    /** The scenario with the members that its change of membership would end. */
+    private Scenario withConsequences(Scenario asked) {
+        var further = seen.unableToRecord().stream()
+                .filter(node -> before.members().contains(node) && !asked.nodes().contains(node)).toList();
+        return further.isEmpty() || Collections.disjoint(asked.nodes(), before.members()) ? asked
+                : new Scenario(Stream.concat(asked.nodes().stream(), further.stream()).toList(), asked.disk(), false);
+    }
+
+    Prediction predict(Scenario asked, Optional<Function<ServiceModel.Loss, List<Outcome>>> services) {
+        var scenario = withConsequences(asked);
         var after = scenario.clean() ? inTurn(scenario) : before.without(scenario.nodes(), scenario.disk());
         boolean quorate = after.votes().quorate();
         var lost = scenario.nodes().stream().filter(before.members()::contains).toList();
@@ -78,7 +94,9 @@ final class Forecaster {
         if (services.isEmpty() && before.votes().quorate()) {
             notes.add(Remark.NO_RGMANAGER);
         }
-        if (!quorate && inTurn(scenario).votes().quorate()) {
+        if (!scenario.equals(asked)) {
+            notes.add(Remark.CANNOT_RECORD);
+        } else if (!quorate && inTurn(scenario).votes().quorate()) {
             notes.add(Remark.IN_TURN);
         }
         if (quorate && after.takingOver() && !scenario.clean()) {
@@ -88,7 +106,7 @@ final class Forecaster {
                 .anyMatch(one -> one.is(Fate.MOVES) || one.is(Fate.STOPS))) {
             notes.add(Remark.SCORES);
         }
-        return Prediction.of(scenario, after.votes(), unfenced, outcomes, notes);
+        return Prediction.of(asked, after.votes(), unfenced, outcomes, notes);
     }
 
     private List<Remark> notesOnOrigin() {

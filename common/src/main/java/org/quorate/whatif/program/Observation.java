@@ -3,10 +3,14 @@ package org.quorate.whatif.program;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Epoch;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
 import org.quorate.whatif.model.ServiceModel;
 
 /**
@@ -16,11 +20,38 @@ import org.quorate.whatif.model.ServiceModel;
  * @param records cmand's voting records
  * @param findings the results of the members' own checks
  */
-record Observation(ServiceModel.Origin origin, Optional<CmanReply.Status> status, String records,
+public record Observation(ServiceModel.Origin origin, Optional<CmanReply.Status> status, String records,
         List<HealthProblem> findings) {
     static Observation offline(ClusterConfig config) {
         return new Observation(new ServiceModel.Origin(config, Optional.empty(), Optional.empty(), Map.of()),
                 Optional.empty(), "", List.of());
+    }
+
+    /** By service, the nodes on which a probe has found that it could not start. */
+    public static Map<String, List<String>> lacking(List<HealthProblem> findings) {
+        return findings.stream()
+                .filter(one -> one.is(ProblemKind.NODE_LACKS, ProblemKind.SCRIPT_UNUSABLE, ProblemKind.NO_NETWORK))
+                .collect(Collectors.groupingBy(HealthProblem::subject, TreeMap::new, Collectors.collectingAndThen(
+                        Collectors.mapping(one -> one.names().get(1), Collectors.toCollection(TreeSet::new)),
+                        List::copyOf)));
+    }
+
+    /** Whether a prediction can depend on a problem. */
+    static boolean bearsOnPredictions(HealthProblem problem) {
+        return !lacking(List.of(problem)).isEmpty()
+                || problem.is(ProblemKind.STATE_READ_ONLY, ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG);
+    }
+
+    /** The same with these results of the probes. */
+    Observation with(List<HealthProblem> found) {
+        return new Observation(new ServiceModel.Origin(origin.config(), origin.snapshot(), origin.draft(),
+                lacking(found)), status, records, found);
+    }
+
+    /** The nodes whose cmand would exit at the next change of membership. */
+    List<String> unableToRecord() {
+        return findings.stream().filter(one -> one.is(ProblemKind.STATE_READ_ONLY)).map(HealthProblem::subject)
+                .toList();
     }
 
     /** The configuration at the time of the failure. */

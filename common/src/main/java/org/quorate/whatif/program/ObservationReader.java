@@ -5,9 +5,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.concurrent.locks.LockSupport;
 import org.quorate.api.cman.CmanProtocol;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
@@ -16,12 +15,14 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReading;
+import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
 import org.quorate.health.HealthProblem;
-import org.quorate.health.ProblemKind;
 import org.quorate.health.read.StatusReader;
 import org.quorate.health.read.VisibleConfig;
 import org.quorate.system.Paths;
+import org.quorate.whatif.Plan;
 import org.quorate.whatif.Question;
 import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.FrameClient;
@@ -33,32 +34,96 @@ import org.quorate.wire.server.StatusSocket;
 /** Asks this node's daemons, with the queries that any user may send. */
 record ObservationReader(Paths paths, Duration limit) {
     private static final String PROGRAM = "what-if";
+    private static final Duration RETRY = Duration.ofMillis(50);
 
     Observation read(Question question) throws IOException {
-        var draft = question.draft().length == 0 ? Optional.<ClusterConfig>empty()
-                : Optional.of(withNodes(ClusterConfig.read(question.draft()).orRefuse("draft")));
+        var draft = draftOf(question.draft());
         if (question.offline()) {
             return Observation.offline(draft.isPresent() ? draft.get() : active());
         }
-        var status = ask("cmand", CmanProtocol.LOCAL, new CmanRequest.StatusQuery(), CmanReply.Status.class)
-                .filter(one -> !one.present().members().isEmpty()).orElseThrow(() -> new IOException(
-                        "this node is not a member, or cmand does not answer; ask a member, or add --offline"));
+        var status = status();
         var active = active();
         if (draft.isPresent() && needsRestart(active, draft.get())) {
             return Observation.offline(draft.get());
         }
+        requireRootFor(draft);
+        var snapshot = question.votesOnly() ? Optional.<RgReply.Snapshot>empty() : snapshot(active);
+        return observation(status, active, snapshot, draft, findings());
+    }
+
+    /** The running cluster, without the results of its probes. */
+    Observation read() throws IOException {
+        var status = status();
+        var active = active();
+        return observation(status, active, snapshot(active), Optional.empty(), List.of());
+    }
+
+    /** The running cluster, with the plan's changes of cluster.conf as its draft. */
+    Observation read(Plan plan) throws IOException {
+        var status = status();
+        var active = active();
+        var draft = draftOf(withMaintenance(plan));
+        requireRootFor(draft);
+        for (var step : plan.steps()) {
+            boolean named = step.action().isMaintenance() || !List.of("", Plan.HERE).contains(step.node());
+            if (named && active.node(step.node()).isEmpty()) {
+                throw new IOException("there is no node " + Problem.quoted(step.node()));
+            }
+        }
+        var snapshot = snapshot(active);
+        return observation(status, active, snapshot, draft, snapshot.isEmpty() ? List.of() : findings());
+    }
+
+    private byte[] withMaintenance(Plan plan) throws IOException {
+        var steps = plan.steps().stream().filter(step -> step.action().isMaintenance()).toList();
+        byte[] document = plan.draft().length > 0 || steps.isEmpty() ? plan.draft()
+                : VisibleConfig.document(paths, PROGRAM);
+        for (var step : steps) {
+            var edit = ClusterEdit.of(document).orElseThrow(() -> new IOException("cluster.conf is damaged"));
+            edit.root().children("clusternodes").flatMap(all -> all.children("clusternode"))
+                    .filter(node -> node.attribute("name", "").equals(step.node())).findFirst().ifPresent(node ->
+                            edit.set(node, "maintenance", step.action() == Plan.Action.MAINTENANCE_ON ? "1" : "0"));
+            document = edit.bytes();
+        }
+        return document;
+    }
+
+    private Observation observation(CmanReply.Status status, ClusterConfig active, Optional<RgReply.Snapshot> snapshot,
+            Optional<ClusterConfig> draft, List<HealthProblem> findings) throws IOException {
+        return new Observation(new ServiceModel.Origin(active, snapshot, draft.map(one -> following(active, one)),
+                Observation.lacking(findings)), Optional.of(status), records(status), findings);
+    }
+
+    private static Optional<ClusterConfig> draftOf(byte[] document) throws IOException {
+        return document.length == 0 ? Optional.empty()
+                : Optional.of(withNodes(ClusterConfig.read(document).toStart().orRefuse("draft")));
+    }
+
+    private void requireRootFor(Optional<ClusterConfig> draft) throws IOException {
         if (draft.isPresent() && !Files.isWritable(paths.socket("cmand"))) {
             throw new IOException("only root can compare a draft with the running configuration; or add --offline");
         }
-        var snapshot = question.votesOnly() ? Optional.<RgReply.Snapshot>empty()
-                : ask("rgmanager", RgProtocol.LOCAL, new RgRequest.SnapshotQuery(), RgReply.Snapshot.class);
-        if (snapshot.filter(one -> one.configVersion() != active.version()).isPresent()) {
-            throw new IOException("rgmanager does not use version " + active.version() + " of cluster.conf yet; try"
-                    + " again, or see ccs_tool status");
+    }
+
+    private CmanReply.Status status() throws IOException {
+        return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.StatusQuery(), CmanReply.Status.class)
+                .filter(one -> !one.present().members().isEmpty()).orElseThrow(() -> new IOException(
+                        "this node is not a member, or cmand does not answer; ask a member, or add --offline"));
+    }
+
+    /** An update reaches rgmanager a moment after ccsd, so this waits for it as long as for an answer. */
+    private Optional<RgReply.Snapshot> snapshot(ClusterConfig active) throws IOException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (true) {
+            var snapshot = ask("rgmanager", RgProtocol.LOCAL, new RgRequest.SnapshotQuery(), RgReply.Snapshot.class);
+            if (snapshot.filter(one -> one.configVersion() != active.version()).isEmpty()) {
+                return snapshot;
+            } else if (System.nanoTime() - deadline > 0) {
+                throw new IOException("rgmanager does not use version " + active.version() + " of cluster.conf yet;"
+                        + " try again, or see ccs_tool status");
+            }
+            LockSupport.parkNanos(RETRY.toNanos());
         }
-        var findings = findings();
-        return new Observation(new ServiceModel.Origin(active, snapshot, draft.map(one -> following(active, one)),
-                lacking(findings)), Optional.of(status), records(status), findings);
     }
 
     private String records(CmanReply.Status status) throws IOException {
@@ -99,12 +164,6 @@ record ObservationReader(Paths paths, Duration limit) {
         try (var reader = new StatusReader(paths, new StatusReader.Options(PROGRAM, limit, Optional.empty()))) {
             return reader.read(System.currentTimeMillis(), _ -> "").evidence().findings();
         }
-    }
-
-    private static Map<String, List<String>> lacking(List<HealthProblem> findings) {
-        return findings.stream().filter(one -> one.kind().equals(ProblemKind.NODE_LACKS.text()))
-                .collect(Collectors.groupingBy(HealthProblem::subject,
-                        Collectors.mapping(one -> one.names().get(1), Collectors.toList())));
     }
 
     /** The reply; empty if the daemon is absent, hangs, or is too old for the question. */

@@ -7,14 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Function;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Preview;
 import org.quorate.whatif.Question;
+import org.quorate.whatif.Risks;
 import org.quorate.whatif.model.QuorumModel;
 import org.quorate.whatif.model.ServiceModel;
 
-/** {@code what-if SECONDS}: the other end of {@link PredictorProcess}. SECONDS is each daemon's time to answer. */
+/** {@code what-if SECONDS [MODE]}: the other end of {@link PredictorProcess}. SECONDS is each daemon's time. */
 public final class Predictor {
     private Predictor() {}
 
@@ -24,11 +29,15 @@ public final class Predictor {
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         try {
-            if (args.length != 1 || !args[0].matches("\\d{1,10}")) {
+            if (args.length < 1 || args.length > 2 || !args[0].matches("\\d{1,10}")) {
                 throw new IOException("what-if is internal; use 'quorate check --if-down'");
             }
-            var question = PredictorProcess.decode(new String(System.in.readAllBytes(), UTF_8), Question.class);
-            System.out.println(PredictorProcess.encode(answer(question, Duration.ofSeconds(Long.parseLong(args[0])))));
+            var reader = new ObservationReader(Paths.ofSystem(), Duration.ofSeconds(Long.parseLong(args[0])));
+            System.out.println(PredictorProcess.encode(switch (args.length == 1 ? "" : args[1]) {
+                case PredictorProcess.PLAN -> preview(input(Plan.class), reader);
+                case PredictorProcess.RISKS -> risks(reader);
+                default -> forecast(input(Question.class), reader);
+            }));
         } catch (IOException refused) {
             refuse(refused.getMessage());
         } catch (OutOfMemoryError tooLarge) {
@@ -36,19 +45,60 @@ public final class Predictor {
         }
     }
 
+    private static <T> T input(Class<T> type) throws IOException {
+        return PredictorProcess.decode(new String(System.in.readAllBytes(), UTF_8), type);
+    }
+
     private static void refuse(String why) {
         System.out.println(why.lines().findFirst().orElse(""));
         System.exit(PredictorProcess.REFUSED);
     }
 
-    private static Forecast answer(Question question, Duration limit) throws IOException, InterruptedException {
-        var paths = Paths.ofSystem();
-        var seen = new ObservationReader(paths, limit).read(question);
+    private static Forecast forecast(Question question, ObservationReader reader)
+            throws IOException, InterruptedException {
+        var seen = reader.read(question);
         var forecaster = new Forecaster(seen, provided(QuorumModel.class));
         forecaster.requireKnownNames(question.scenarios());
-        return forecaster.forecast(question.scenarios(), question.votesOnly() ? Optional.of(_ -> List.of())
-                : seen.knowsServices() ? Optional.of(provided(ServiceModel.class).from(seen.origin(), paths))
-                : Optional.empty());
+        return forecaster.forecast(question.scenarios(),
+                question.votesOnly() ? Optional.of(_ -> List.of()) : services(seen));
+    }
+
+    /** The caller is still collecting the members' probes, which mostly find nothing. So this begins without them. */
+    private static Risks risks(ObservationReader reader) throws IOException, InterruptedException {
+        var seen = reader.read();
+        var risks = risks(seen);
+        var findings = input(Risks.class).problems();
+        return findings.stream().anyMatch(Observation::bearsOnPredictions) ? risks(seen.with(findings)) : risks;
+    }
+
+    private static Risks risks(Observation seen) throws IOException, InterruptedException {
+        return new Risks(Readiness.of(seen, provided(QuorumModel.class), services(seen)));
+    }
+
+    private static Optional<Function<ServiceModel.Loss, List<Outcome>>> services(Observation seen)
+            throws IOException, InterruptedException {
+        return seen.knowsServices() ? Optional.of(provided(ServiceModel.class).from(seen.origin(), Paths.ofSystem()))
+                : Optional.empty();
+    }
+
+    private static Preview preview(Plan plan, ObservationReader reader) throws IOException, InterruptedException {
+        var seen = reader.read(plan);
+        var origin = seen.origin();
+        var votes = origin.draft().flatMap(next -> provided(QuorumModel.class)
+                .running(origin.config(), seen.status().orElseThrow(), seen.records()).proposed(next))
+                .stream().toList();
+        if (!seen.knowsServices()) {
+            return new Preview(votes, List.of(), List.of(), "rgmanager does not answer on this node");
+        }
+        String self = seen.status().orElseThrow().nodeName();
+        var orders = plan.steps().stream().filter(step -> !step.action().isMaintenance())
+                .map(step -> step.node().equals(Plan.HERE) ? new Plan.Step(step.action(), step.service(), self) : step);
+        try {
+            var effect = provided(ServiceModel.class).effect(origin, orders.toList(), Paths.ofSystem());
+            return new Preview(votes, effect.services(), effect.remarks(), "");
+        } catch (IOException unreadable) {
+            return new Preview(votes, List.of(), List.of(), unreadable.getMessage());
+        }
     }
 
     private static <T> T provided(Class<T> model) {

@@ -19,10 +19,12 @@ import org.quorate.api.rgmanager.ServiceState;
  * What rgmanager knows of its services beyond their records, as values that a program can judge.
  *
  * @param waits of the stopped services; of very many, only the first and those that wait for another service
+ * @param tied  the services whose start, stop or move may interrupt another one
  */
-public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits) {
+public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
+        List<ServiceName> tied) {
     /** Nothing is known. */
-    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of());
+    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -30,12 +32,14 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         replicas = List.copyOf(replicas);
         failures = List.copyOf(failures);
         waits = List.copyOf(waits);
+        tied = List.copyOf(tied);
     }
 
     /** As much as the explanations by an rgmanager of release 0.3.0 tell. */
     public static ServiceFacts ofFormer(List<Explanation> explanations) {
         return new ServiceFacts(List.of(), explanations.stream().flatMap(one -> PastFailure.of(one.record(),
-                one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of());
+                one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of(),
+                List.of());
     }
 
     /**

@@ -2,16 +2,21 @@ package org.quorate.conga.luci;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.editor.WhatIfApi;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Impact;
 import org.quorate.conga.node.Predictions;
 import org.quorate.conga.security.Permission;
+import org.quorate.health.ClusterStatus;
 import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Plan;
 import org.quorate.whatif.Question;
 
 /** The routes that ask a node of a cluster where services can run, and would. */
@@ -20,6 +25,35 @@ final class ClusterPredictions {
         new WhatIfApi(router, call -> clusters.of(call).target(), (call, asked) -> ask(clusters.of(call), asked));
         router.add("GET", DraftApi.CLUSTER + "/places", Permission.VIEW, call -> places(clusters.of(call)))
                 .summary("The nodes that can take each service now").returns(Predictions.Places[].class);
+        router.add("GET", DraftApi.CLUSTER + "/effect", Permission.VIEW, call -> effect(clusters.of(call), call))
+                .summary("Predict the effect of an action on services or of maintenance")
+                .query("action", "subjects", "target").returns(Impact.class);
+    }
+
+    private static Impact effect(Cluster cluster, Exchange call) throws IOException {
+        var action = Plan.Action.named(call.parameter("action")).orElseThrow(() -> ApiException.invalid(
+                "action must be one that stops, starts or moves a service, or maintenance-on or maintenance-off"));
+        var status = cluster.state().status();
+        var known = action.isMaintenance() ? status.nodes().stream().map(ClusterStatus.Node::name).toList()
+                : status.services().stream().map(ClusterStatus.Service::name).toList();
+        var steps = new ArrayList<Plan.Step>();
+        for (String subject : new LinkedHashSet<>(List.of(call.parameter("subjects").split(",")))) {
+            if (!known.contains(subject)) {
+                throw ApiException.notFound((action.isMaintenance() ? "node " : "service ") + subject);
+            }
+            steps.add(action.isMaintenance() ? new Plan.Step(action, "", subject)
+                    : new Plan.Step(action, subject, call.parameter("target")));
+        }
+        try {
+            return cluster.any().send("POST", "effect", new Predictions.Steps(steps), Impact.class);
+        } catch (ApiException refused) {
+            throw orTooOld(refused);
+        }
+    }
+
+    private static ApiException orTooOld(ApiException refused) {
+        return refused.status() == 404 ? ApiException.conflict("ricci is too old to predict; upgrade the nodes")
+                : refused;
     }
 
     private static Forecast ask(Cluster cluster, Question asked) throws IOException {
@@ -27,8 +61,7 @@ final class ClusterPredictions {
             return cluster.any().send("POST", "what-if", new Question(asked.scenarios(), asked.draft(),
                     !cluster.state().status().member(), asked.votesOnly()), Forecast.class);
         } catch (ApiException refused) {
-            throw refused.status() == 404 ? ApiException.conflict("ricci is too old to predict; upgrade the nodes")
-                    : refused;
+            throw orTooOld(refused);
         }
     }
 

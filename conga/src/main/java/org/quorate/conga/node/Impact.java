@@ -1,7 +1,12 @@
 package org.quorate.conga.node;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.whatif.Preview;
 
 /**
  * The predicted effect of a new cluster.conf.
@@ -17,6 +22,16 @@ public record Impact(List<String> refusals, List<String> dangers, List<String> n
     /** No effect on anything that runs. */
     public static Impact none(String... notices) {
         return new Impact(List.of(), List.of(), List.of(notices), List.of());
+    }
+
+    /** The effect on the services alone, in a cluster that runs by this configuration. */
+    static Impact of(Preview preview, ClusterConfig now) {
+        return new Impact(List.of(), List.of(), preview.unknown().isEmpty() ? preview.remarks()
+                : List.of("The effect on services is unknown: " + preview.unknown()), preview.services().stream()
+                .filter(one -> one.kind() != ServiceChange.Kind.UNTOUCHED || !one.why().isEmpty())
+                .map(one -> new Service(one.service().text(), one.kind().name().toLowerCase(Locale.ROOT),
+                        one.interrupts(), one.lines(id -> now.node(id).map(NodeConfig::name).orElse(""))))
+                .toList());
     }
 
     /** Passes every message through a filter. */

@@ -88,7 +88,7 @@ public final class NodeAgents {
     }
 
     /** Removes the passwords of this node's cluster.conf from text that may quote an agent's output. */
-    UnaryOperator<String> scrubber() throws IOException {
+    public UnaryOperator<String> scrubber() throws IOException {
         return scrubber(new NodeConfiguration(paths).storedText());
     }
 

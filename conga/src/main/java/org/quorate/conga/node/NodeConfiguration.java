@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsClient;
@@ -13,11 +12,7 @@ import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.Change;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.api.cman.CmanClient;
-import org.quorate.api.rgmanager.RgClient;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
@@ -25,6 +20,9 @@ import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Preview;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.KeyFiles;
@@ -159,7 +157,9 @@ public final class NodeConfiguration {
         byte[] bytes = next.bytes();
         try (var client = ccsd(); var cman = CmanClient.connect(paths, "ricci")) {
             var now = ClusterConfig.read(client.document().document()).toStart().orRefuse("cluster.conf");
-            var change = new ClusterChange(cman.status().present(), now, ClusterConfig.read(bytes).orRefuse("draft"));
+            var effect = new PredictorProcess(paths, PredictorProcess.PATIENT).preview(Plan.update(bytes));
+            var change = new ClusterChange(cman.status().present(), now, ClusterConfig.read(bytes).orRefuse("draft"),
+                    effect.votes().stream().findFirst());
             var refusals = new ArrayList<String>();
             var notices = new ArrayList<>(change.notices());
             for (var verdict : client.rehearse(bytes).verdicts()) {
@@ -168,23 +168,16 @@ public final class NodeConfiguration {
                 }
                 verdict.lacks().forEach(what -> notices.add(verdict.node() + " has no " + what));
             }
-            var effect = effect(bytes);
-            notices.addAll(effect.remarks());
-            return new Impact(refusals, change.dangers(), notices, effect.services().stream()
-                    .filter(one -> one.kind() != ServiceChange.Kind.UNTOUCHED || !one.why().isEmpty())
-                    .map(one -> new Impact.Service(one.service().text(), one.kind().name().toLowerCase(Locale.ROOT),
-                            one.interrupts(), one.lines(id -> now.node(id).map(NodeConfig::name).orElse(""))))
-                    .toList());
+            var services = Impact.of(effect, now);
+            notices.addAll(services.notices());
+            return new Impact(refusals, change.dangers(), notices, services.services());
         } catch (RefusedException refused) {
             return new Impact(List.of(refused.refused().line()), List.of(), List.of(), List.of());
         }
     }
 
-    private RgReply.Effect effect(byte[] next) {
-        try (var rgmanager = RgClient.connect(paths, "ricci")) {
-            return rgmanager.effectOf(next);
-        } catch (IOException | RefusedException unknown) {
-            return new RgReply.Effect(List.of(), List.of("The effect on services is unknown: " + unknown.getMessage()));
-        }
+    /** A preview, with the names that the active configuration gives the nodes. */
+    public Impact describe(Preview preview) throws IOException {
+        return Impact.of(preview, ClusterConfig.read(read("active").bytes()).toStart().orRefuse("cluster.conf"));
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.conga.node;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +13,14 @@ import org.quorate.api.rgmanager.RgClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Forecast;
+import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Preview;
 import org.quorate.whatif.Question;
 import org.quorate.wire.RefusedException;
 
 /** This node's predictions. They run one at a time, since each is a Java process on a machine with other work. */
 public final class Predictions {
-    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(5);
     private static final int WAIT_SECONDS = 25;
 
     private final Paths paths;
@@ -36,20 +36,42 @@ public final class Predictions {
         }
     }
 
+    /** The orders that a user is about to give. */
+    public record Steps(List<Plan.Step> steps) {}
+
     public Predictions(Paths paths) {
         this.paths = paths;
     }
 
     public Forecast ask(Question question) throws InterruptedException {
-        if (!turn.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
-            throw ApiException.conflict("other predictions are running; try again");
-        }
+        awaitTurn();
         try {
-            return new PredictorProcess(paths, DAEMON_LIMIT).ask(question);
+            return new PredictorProcess(paths, PredictorProcess.PATIENT).ask(question);
         } catch (IOException unanswered) {
             throw ApiException.conflict(unanswered.getMessage());
         } finally {
             turn.release();
+        }
+    }
+
+    /** The effect of orders or maintenance on the running cluster. */
+    public Preview preview(Steps asked) throws InterruptedException {
+        awaitTurn();
+        try {
+            var preview = new PredictorProcess(paths, PredictorProcess.PATIENT)
+                    .preview(new Plan(new byte[0], asked.steps()));
+            if (!preview.unknown().isEmpty()) {
+                throw ApiException.conflict(preview.unknown());
+            }
+            return preview;
+        } finally {
+            turn.release();
+        }
+    }
+
+    private void awaitTurn() throws InterruptedException {
+        if (!turn.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            throw ApiException.conflict("other predictions are running; try again");
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
@@ -16,6 +18,9 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
 import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
+import org.quorate.time.Clock;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Risks;
 import org.quorate.wire.RefusedException;
 
 /** Reads the status from the daemons, and waits for their events. It does nothing until it is asked. */
@@ -30,6 +35,7 @@ public final class StatusWatch implements Closeable {
     private final NodeAgents agents;
     private final Changes changes;
     private final StatusReader reader;
+    private final RiskWatch risks;
     private final RecentStatuses answered = new RecentStatuses();
     /** The texts of the last status, and each without secrets. Finding the secrets means reading cluster.conf. */
     private Map<String, String> scrubbed = Map.of();
@@ -40,6 +46,8 @@ public final class StatusWatch implements Closeable {
         this.agents = agents;
         this.changes = changes;
         reader = new StatusReader(paths, new StatusReader.Options("ricci", ANSWER, Optional.of(changes::signal)));
+        risks = new RiskWatch(status -> Risks.of(status, new PredictorProcess(paths, ANSWER)), changes::signal,
+                Clock.MONOTONIC);
     }
 
     /** Returns at once if the status differs from the tagged one, and otherwise at the next event or within 2 s. */
@@ -60,13 +68,32 @@ public final class StatusWatch implements Closeable {
         return answered.answer(read(), known, patches);
     }
 
-    public synchronized NodeStatus read() throws IOException {
+    /** The status, with the failures that were predicted last. */
+    public NodeStatus read() throws IOException {
+        return read(false);
+    }
+
+    /** The same for a reader that comes seldom, such as Prometheus. It waits for a prediction that is due. */
+    public NodeStatus readPredicted() throws IOException {
+        CompletableFuture<?> pending;
+        synchronized (this) {
+            var status = read(true);
+            pending = risks.pending();
+            if (pending.isDone()) {
+                return status;
+            }
+        }
+        pending.completeOnTimeout(null, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+        return read(false);
+    }
+
+    private synchronized NodeStatus read(boolean eager) throws IOException {
         var recent = tasks.recent();
         var texts = new HashMap<String, String>();
         try {
             var view = reader.read(System.currentTimeMillis(), text -> texts.computeIfAbsent(text, this::scrub));
             scrubbed = texts;
-            return NodeStatus.of(view, recent);
+            return NodeStatus.of(risks.judged(view, eager), recent);
         } catch (UncheckedIOException unreadable) {
             throw unreadable.getCause();
         }

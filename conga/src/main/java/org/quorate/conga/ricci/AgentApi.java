@@ -47,7 +47,7 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200,
                 "text/plain; version=0.0.4; charset=utf-8",
-                Metrics.of(node.status().read(), node.status().links()).getBytes(UTF_8)));
+                Metrics.of(node.status().readPredicted(), node.status().links()).getBytes(UTF_8)));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
@@ -67,6 +67,8 @@ final class AgentApi implements Router.Endpoint {
         agentRoutes(node.agents());
         var predictions = new Predictions(node.paths());
         router.add("GET", V1 + "places", Access.READ, _ -> predictions.places(node.agents()));
+        router.add("POST", V1 + "effect", Access.READ, call -> node.configuration()
+                .describe(predictions.preview(call.body(Predictions.Steps.class))).filtered(node.agents().scrubber()));
         // FULL, because a draft is compared with the stored secrets.
         router.add("POST", V1 + "what-if", Access.FULL, call -> predictions.ask(call.document(Question.class)));
     }
@@ -116,7 +118,7 @@ final class AgentApi implements Router.Endpoint {
             return route.endpoint().handle(call);
         };
         // These change nothing, and follow every edit of a draft.
-        return route.path().matches(V1 + "(validate|secret-parameters|what-if)") ? guarded.handle(exchange)
+        return route.path().matches(V1 + "(validate|secret-parameters|what-if|effect)") ? guarded.handle(exchange)
                 : audit.around(exchange, guarded);
     }
 

@@ -37,7 +37,8 @@ record Facts(CoreContext context, Replication replication) {
                 reason(wait).ifPresent(reason -> waits.add(new Wait(name.text(), reason, "")));
             }
         }
-        return new ServiceFacts(replication.replicas(), failures, waits);
+        return new ServiceFacts(replication.replicas(), failures, waits,
+                context.configuration().declared().stream().filter(context.configuration()::isTied).toList());
     }
 
     private static Optional<Reason> reason(Target.Wait wait) {

@@ -26,11 +26,8 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cli.ShortList;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.change.ChangePreview;
-import org.quorate.rgmanager.core.change.RulePreview;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
-import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -103,7 +100,7 @@ final class RequestRouter {
                 context.tell(new GroupMessage.LockStarts(locked));
             }
             case RgRequest.EffectQuery _ ->
-                    throw new AssertionError("LocalRequests turns this request into an event of its own");
+                    throw new AssertionError("LocalRequests answers this request by a rehearsal");
             case RgRequest.Act act when !ready -> answer(client, notReady());
             case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())
                     && act.request() != DISABLE -> reply(client, act, new Answer(ServiceResult.INVALID, 0,
@@ -183,21 +180,6 @@ final class RequestRouter {
     /** Whether members come or go at this moment, and all will agree again at once. */
     private boolean isSyncing() {
         return context.quorate() && context.members().takesPart() && !context.agreed() && !context.ending();
-    }
-
-    /** A client asks what another configuration would do. */
-    void effectAsked(long client, ServiceConfiguration other) {
-        if (!context.agreed()) {
-            answer(client, notReady());
-            return;
-        }
-        var remarks = new ArrayList<>(other.problems());
-        if (context.reconfiguring()) {
-            remarks.addFirst("configuration version " + context.configuration().version() + " is being replaced right"
-                    + " now; this preview compares with that version");
-        }
-        var changes = ChangePreview.of(context.configuration(), other, context::record, context.self());
-        answer(client, new RgReply.Effect(RulePreview.of(changes, context, other), remarks));
     }
 
     RgReply notReady() {

@@ -125,7 +125,6 @@ public final class Services {
             case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
             case ServicesEvent.FactsAsked(long client) ->
                     context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
-            case ServicesEvent.EffectAsked(long client, var other) -> router.effectAsked(client, other);
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
             case ServicesEvent.Configured(var configuration) -> configure(configuration);
             case ServicesEvent.EndAsked() -> endInOrder();

@@ -18,13 +18,13 @@ import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
-import org.quorate.rgmanager.core.change.ChangePreview;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.Diagnostic;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeListing;
+import org.quorate.rgmanager.whatif.ChangePreview;
 import org.quorate.system.Paths;
 
 /** {@code rg_test}: shows and tries what rgmanager makes of a cluster.conf. rg_test(8). */

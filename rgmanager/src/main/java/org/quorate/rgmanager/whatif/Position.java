@@ -21,11 +21,13 @@ import org.quorate.whatif.Remark;
  * A service at the end of a rehearsal.
  *
  * @param owner    empty unless it runs, and for instances without a primary
+ * @param node     the node id of its owner, or else of its first instance; 0 if nothing of it runs
  * @param obstacle empty if it runs or is disabled
  */
-record Position(boolean runs, String owner, List<String> instances, Optional<Remark> obstacle, String detail) {
+record Position(boolean runs, String owner, List<String> instances, int node, Optional<Remark> obstacle,
+        String detail) {
     static Position down(Remark why) {
-        return new Position(false, "", List.of(), Optional.of(why), "");
+        return new Position(false, "", List.of(), 0, Optional.of(why), "");
     }
 
     /** The positions of all services, by the queries that clustat uses. */
@@ -52,13 +54,14 @@ record Position(boolean runs, String owner, List<String> instances, Optional<Rem
         boolean ownerless = configuration.replicated().isOwnerless(record.name());
         boolean runs = ownerless ? !nodes.isEmpty()
                 : record.is(STARTED) && cluster.membership().isMember(record.owner());
+        int node = runs && !ownerless ? record.owner() : instances.stream().mapToInt(Instance::node).min().orElse(0);
         if (runs || record.is(DISABLED)) {
-            return new Position(runs, runs && !ownerless ? configuration.nameOf(record.owner()) : "", nodes,
+            return new Position(runs, runs && !ownerless ? configuration.nameOf(node) : "", nodes, node,
                     Optional.empty(), "");
         }
         var why = cluster.ask(new RgRequest.ExplainQuery(record.name()), RgReply.Explained.class).explanation();
         var obstacle = obstacle(why, instances, cluster);
-        return new Position(false, "", nodes, Optional.of(obstacle), detail(obstacle, why));
+        return new Position(false, "", nodes, node, Optional.of(obstacle), detail(obstacle, why));
     }
 
     private static Remark obstacle(Explanation why, List<Instance> instances, Rehearsal cluster) {
@@ -90,8 +93,8 @@ record Position(boolean runs, String owner, List<String> instances, Optional<Rem
 
     private static String detail(Remark obstacle, Explanation why) {
         if (obstacle == Remark.NO_NODE) {
-            return why.nodes().stream().filter(Explanation.Node::online).map(node -> node.name() + ": "
-                    + node.reason()).collect(Collectors.joining("; "));
+            return why.nodes().stream().filter(Explanation.Node::online).map(one -> one.name() + ": "
+                    + one.reason()).collect(Collectors.joining("; "));
         }
         if (obstacle == Remark.DEPENDENCY) {
             return why.policy().depend() + " is " + why.policy().dependState();

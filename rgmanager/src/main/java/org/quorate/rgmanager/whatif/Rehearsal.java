@@ -1,9 +1,12 @@
 package org.quorate.rgmanager.whatif;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -15,6 +18,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -53,6 +57,13 @@ final class Rehearsal {
     /** The number of records written so far. */
     private long writes;
     private Optional<RgReply> reply = Optional.empty();
+    /** The stops and starts of whole services and instances, in their order. The agent of a root may never be run. */
+    private final List<Transition> transitions = new ArrayList<>();
+    /** The cores' reason for the first stop or migration of each service or instance. */
+    private final Map<ServiceName, String> whyStopped = new HashMap<>();
+
+    /** A service or instance has begun to stop, or has started. */
+    record Transition(ServiceName unit, boolean stops) {}
 
     Rehearsal(ServiceConfiguration configuration, ManagerSnapshot state, int variation) {
         this.configuration = configuration;
@@ -73,6 +84,8 @@ final class Rehearsal {
         installEpoch();
         seed = UnaryOperator.identity();
         settle();
+        agents.forgetCalls();
+        transitions.clear();
     }
 
     private void hold(ServiceRecord record) {
@@ -100,7 +113,7 @@ final class Rehearsal {
         settle();
     }
 
-    /** The nodes that a configuration removes leave, then it comes into force, and then its new nodes join. */
+    /** The nodes that a configuration removes leave, and then it comes into force. */
     void update(ServiceConfiguration next) {
         var old = configuration;
         old.nodes().keySet().stream().filter(node -> !next.nodes().containsKey(node)).forEach(this::leave);
@@ -108,12 +121,28 @@ final class Rehearsal {
         for (int node : cores.keySet()) {
             suppose(node, checks(next).filter(check -> !old.relations().isCheck(check)),
                     promotables(next).filter(resource -> promotables(old).noneMatch(resource::equals)));
-            tell(node, new ServicesEvent.Configured(next.again()));
+            time.after(timing.update(), () -> tell(node, new ServicesEvent.Configured(next.again())));
         }
         settle();
         next.replicated().all().stream().filter(service -> InstanceChange.of(old, next, service) == InstanceChange.ROLL)
                 .forEach(this::roll);
-        join(next.nodes().keySet().stream().filter(node -> !old.nodes().containsKey(node)).toList());
+    }
+
+    /** Gives an order as clusvcadm does, and returns the answer if one comes. */
+    Optional<RgReply> order(ServicesEvent asked) {
+        reply = Optional.empty();
+        tell(cores.firstKey(), asked);
+        settle();
+        return reply;
+    }
+
+    List<Transition> transitions() {
+        return transitions;
+    }
+
+    /** Why services and instances were stopped or migrated, in rgmanager's words. */
+    Map<ServiceName, String> whyStopped() {
+        return whyStopped;
     }
 
     /** A rolling restart waits for a routine check of each instance, and those are not rehearsed otherwise. */
@@ -270,7 +299,15 @@ final class Rehearsal {
     }
 
     private void broadcast(long epoch, int from, GroupMessage message) {
-        writes += message instanceof GroupMessage.Write ? 1 : 0;
+        if (message instanceof GroupMessage.Write write) {
+            writes++;
+            if (write.record().is(ServiceState.STOPPING, ServiceState.STARTED)) {
+                transitions.add(new Transition(write.record().name(), write.record().is(ServiceState.STOPPING)));
+            }
+            if (write.record().is(ServiceState.STOPPING, ServiceState.MIGRATING)) {
+                write.decided().forEach(decision -> whyStopped.putIfAbsent(write.record().name(), decision.why()));
+            }
+        }
         var told = new ServicesEvent.Told(epoch, from,
                 message instanceof GroupMessage.Report own ? seed.apply(own) : message);
         time.after(MESSAGE, () -> tellAll(told));

@@ -9,12 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.change.ChangePreview;
+import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.whatif.Fate;
@@ -24,15 +22,12 @@ import org.quorate.whatif.model.ServiceModel;
 
 /** The outcomes of losses, all from one state. Each is rehearsed with several timings, since starts can race. */
 public final class ServiceForecast {
-    private static final int MOST_VARIATIONS = 12;
-    /** Bounds the product of services, nodes and variations. */
-    private static final int WORK = 2_000;
 
     private final ServiceConfiguration configuration;
     private final ManagerSnapshot state;
     private final SortedMap<ServiceName, Position> before;
     private final SortedSet<String> earlierScripts;
-    private final Map<String, List<String>> lacking;
+    private final KnownFailures failures;
 
     /**
      * Prepares the state before the losses.
@@ -48,7 +43,13 @@ public final class ServiceForecast {
             cluster.join(running.nodes().keySet());
         }
         var present = Position.allIn(cluster);
-        draft.ifPresent(cluster::update);
+        failures = new KnownFailures(lacking).without(draft.filter(_ -> !lacking.isEmpty())
+                .map(next -> KnownFailures.changedBy(ChangeCauses.between(running, next), next)).orElse(List.of()));
+        draft.ifPresent(next -> {
+            failures.plantIn(cluster);
+            cluster.update(next);
+            cluster.join(next.nodes().keySet().stream().filter(node -> !running.nodes().containsKey(node)).toList());
+        });
         before = draft.isEmpty() ? present : Position.allIn(cluster);
         // A service that the draft itself stops is lost too.
         before.replaceAll((service, then) -> then.obstacle().isPresent() && present.containsKey(service)
@@ -56,10 +57,6 @@ public final class ServiceForecast {
         configuration = cluster.configuration();
         state = cluster.snapshot();
         earlierScripts = cluster.scripts();
-        this.lacking = new TreeMap<>(lacking);
-        // A draft may be the repair.
-        draft.filter(_ -> !lacking.isEmpty()).ifPresent(next -> ChangePreview.ifAllRan(running, next).stream()
-                .filter(ServiceChange::interrupts).forEach(change -> this.lacking.remove(change.service().text())));
     }
 
     /** The outcome for each service, in the order of their names. */
@@ -72,7 +69,7 @@ public final class ServiceForecast {
             var fenced = lost.stream().filter(node -> !loss.unfenced().contains(configuration.nameOf(node))).toList();
             for (int variation = 0; variation < variations(loss); variation++) {
                 var cluster = new Rehearsal(configuration, state, variation);
-                lacking.forEach((service, nodes) -> ids(nodes).forEach(id -> cluster.agents().fail(id, service)));
+                failures.plantIn(cluster);
                 if (loss.clean()) {
                     lost.forEach(cluster::leave);
                 } else {
@@ -94,10 +91,9 @@ public final class ServiceForecast {
         boolean related = configuration.services().stream().anyMatch(service ->
                 configuration.relations().concern(service) || configuration.replicated().isUnit(service)
                         || configuration.policy(service).exclusive() || !configuration.dependents(service).isEmpty());
-        return related || !lacking.isEmpty() || loss.clean() || loss.nodes().size() > 1
+        return related || !failures.lacking().isEmpty() || loss.clean() || loss.nodes().size() > 1
                 || state.records().stream().anyMatch(one -> one.record().is(STOPPED, FAILED))
-                ? Math.clamp(WORK / (1 + configuration.services().size() * state.managers().size()), 2, MOST_VARIATIONS)
-                : 1;
+                ? Timing.variations(configuration.services().size(), state.managers().size()) : 1;
     }
 
     private List<Integer> ids(List<String> names) {
@@ -110,11 +106,7 @@ public final class ServiceForecast {
         var worst = ends.stream().filter(end -> !end.runs()).findFirst().orElse(ends.getFirst());
         var owners = ends.stream().map(Position::owner).filter(name -> !name.isEmpty()).distinct().toList();
         var reason = worst.obstacle();
-        String detail = worst.detail();
-        if (reason.equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text())) {
-            detail = "something that it needs is missing on " + String.join(", ", lacking.get(service.text()))
-                    + "; quorate check says what";
-        }
+        String detail = failures.detail(service, worst);
         boolean waits = reason.equals(Optional.of(Remark.NOT_FENCED));
         Fate fate;
         if (!worst.runs() && !was.runs() && (was.isDisabled() || worst.isDisabled())) {

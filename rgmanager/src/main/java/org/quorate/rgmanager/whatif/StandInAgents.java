@@ -1,8 +1,13 @@
 package org.quorate.rgmanager.whatif;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ResourceChange;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.AgentApi;
@@ -17,6 +22,20 @@ final class StandInAgents {
     private final Set<Located> running = new HashSet<>();
     private final Set<Located> promoted = new HashSet<>();
     private final Set<Located> failing = new HashSet<>();
+
+    /** The uses of resources that run, by their paths. Each use of a shared resource has calls of its own. */
+    private final Set<Located> uses = new HashSet<>();
+    /** The calls since {@link #forgetCalls} that changed something, in their order. */
+    private final List<Call> calls = new ArrayList<>();
+
+    /**
+     * A call that changed a resource.
+     *
+     * @param unit the service, or one of its instances
+     * @param path the resource's place in the tree
+     * @param deed never {@code RESTART}
+     */
+    record Call(int node, ServiceName unit, String path, ResourceChange.Deed deed) {}
 
     /** A resource or a service on a node. */
     private record Located(int node, String name) {}
@@ -37,8 +56,22 @@ final class StandInAgents {
         failing.add(new Located(node, service));
     }
 
+    /** A service starts on all nodes again. */
+    void mend(ServiceName service) {
+        failing.removeIf(one -> one.name().equals(service.text()));
+    }
+
+    List<Call> calls() {
+        return calls;
+    }
+
+    void forgetCalls() {
+        calls.clear();
+    }
+
     /** A service has been running on a node from the beginning. */
     void adopt(int node, TreeNode root) {
+        root.subtree().forEach(use -> uses.add(new Located(node, use.path())));
         root.subtree().forEach(use -> (use.role() == Role.PROMOTION ? promoted : running)
                 .add(new Located(node, use.resource().fullName())));
     }
@@ -47,6 +80,15 @@ final class StandInAgents {
     int run(int node, ServicesEffect.RunTheAgent call, ServiceConfiguration configuration) {
         var agent = call.agent();
         var resource = new Located(node, agent.type() + ":" + agent.name());
+        var use = new Located(node, agent.node());
+        Consumer<ResourceChange.Deed> note = deed -> {
+            if (deed == ResourceChange.Deed.START) {
+                uses.add(use);
+            }
+            if (deed != ResourceChange.Deed.STOP || uses.remove(use)) {
+                calls.add(new Call(node, call.service(), agent.node(), deed));
+            }
+        };
         switch (AgentApi.OCF.operation(agent.operation())) {
             case "status" -> {
                 return promoted.contains(resource) ? AgentExit.PROMOTED
@@ -54,18 +96,32 @@ final class StandInAgents {
             }
             case "start" -> {
                 running.add(resource);
-                return failing.contains(new Located(node, call.service().text())) ? 1 : 0;
+                note.accept(ResourceChange.Deed.START);
+                var service = configuration.replicated().serviceOf(call.service());
+                return failing.contains(new Located(node, service.text())) ? 1 : 0;
             }
             case "stop" -> {
-                running.remove(resource);
                 promoted.remove(resource);
+                running.remove(resource);
+                note.accept(ResourceChange.Deed.STOP);
             }
-            case "promote" -> promoted.add(resource);
-            case "demote" -> promoted.remove(resource);
+            case "promote" -> {
+                promoted.add(resource);
+                note.accept(ResourceChange.Deed.START);
+            }
+            case "demote" -> {
+                promoted.remove(resource);
+                note.accept(ResourceChange.Deed.STOP);
+            }
+            case "reconfig", "reload" -> note.accept(ResourceChange.Deed.RECONFIGURE);
             case "migrate" -> {
                 running.remove(resource);
+                uses.remove(use);
                 configuration.nodes().entrySet().stream().filter(one -> agent.arguments().contains(one.getValue()))
-                        .forEach(target -> running.add(new Located(target.getKey(), resource.name())));
+                        .forEach(target -> {
+                            running.add(new Located(target.getKey(), resource.name()));
+                            uses.add(new Located(target.getKey(), use.name()));
+                        });
             }
             default -> { /* it changes nothing that a check would see */ }
         }

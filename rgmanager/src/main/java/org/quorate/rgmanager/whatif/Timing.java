@@ -6,10 +6,19 @@ import org.quorate.time.Chance;
 
 /** The durations of one rehearsal. In variation 0, all calls take equally long; the others draw from their number. */
 final class Timing {
+    private static final int MOST_VARIATIONS = 12;
+    /** Bounds the product of services, nodes and variations. */
+    private static final int WORK = 2_000;
+
     private final Optional<Chance> chance;
 
     Timing(int variation) {
         chance = Optional.of(Chance.of(variation)).filter(_ -> variation != 0);
+    }
+
+    /** How many variations are tried where starts can race. */
+    static int variations(int services, int managers) {
+        return managers < 2 ? 1 : Math.clamp(WORK / (1 + services * managers), 2, MOST_VARIATIONS);
     }
 
     Duration agent() {
@@ -18,6 +27,11 @@ final class Timing {
 
     Duration fencing() {
         return Duration.ofMillis(chance.map(one -> 1 << one.between(2, 10)).orElse(1000));
+    }
+
+    /** Until a manager hears of an update. */
+    Duration update() {
+        return Duration.ofMillis(chance.map(one -> 1 << one.between(0, 10)).orElse(1));
     }
 
     Duration lock() {

@@ -6,12 +6,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.ServicesEffect;
-import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** An update of an ordinary service restarts nothing that can take the change while it runs. */
 class GentleUpdateTest {
@@ -70,11 +68,10 @@ class GentleUpdateTest {
                 <service name="a" %s><ip address="10.0.0.1"/></service><service name="off" autostart="0"/>""";
         start(services.formatted(""));
         cluster.act(ServiceRequest.RELOCATE, "a", 1);
-        cluster.world.node(1).tell(new ServicesEvent.EffectAsked(-1,
-                Fixture.configuration(2, 3, services.formatted(attribute))));
+        var preview = cluster.preview(Fixture.configuration(2, 3, services.formatted(attribute)));
         update(services.formatted(attribute));
         assertThat(cluster.nodeOf("a")).as(cluster::story).isEqualTo(node);
-        assertThat(((RgReply.Effect) cluster.world.answers.get(-1L)).services().getFirst().kind()).isEqualTo(kind);
+        assertThat(preview.getFirst().kind()).isEqualTo(kind);
     }
 
     @ParameterizedTest

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgReply;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
@@ -173,9 +172,8 @@ class PlacementRulesTest {
     void newRuleIsPreviewedAndThenMovesTheService() {
         start("a domain='two'", "b domain='first'");
         String next = services("a domain='two'", "b domain='first' with='a'");
-        cluster.world.node(1).tell(new ServicesEvent.EffectAsked(-1, Fixture.configuration(9, 3, next)));
-        assertThat(((RgReply.Effect) cluster.world.answers.get(-1L)).services().getLast().why())
-                .isEqualTo("with service:a, which runs on n2, so it moves to n2");
+        assertThat(cluster.preview(Fixture.configuration(9, 3, next)).getLast().why())
+                .isEqualTo("n1: with service:a, which runs on n2; it moves to n2");
 
         cluster.update(next);
         cluster.pass(10);

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -13,13 +15,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.ResourceChange.Deed;
-import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.Agents;
 import org.quorate.rgmanager.core.tree.Xml;
+import org.quorate.rgmanager.whatif.ChangePreview;
 
 /** A change of configuration does exactly what was foretold of it: no agent more, no agent less. */
 class PreviewMatchesChangeTest {
@@ -40,8 +43,9 @@ class PreviewMatchesChangeTest {
         var world = new World(random, 1, () -> configuration(1, before));
         var node = world.node(1);
         world.runUntil(world.now().plus(A_WHILE));
-        node.tell(new ServicesEvent.EffectAsked(1, configuration(2, after)));
-        var foretold = ((RgReply.Effect) world.answers.get(1L)).services();
+        node.tell(new ServicesEvent.Asked(1, new RgRequest.SnapshotQuery()));
+        var foretold = ChangePreview.of(configuration(1, before), ServiceWorld.snapshotIn(world.answers.get(1L)),
+                Optional.of(configuration(2, after)), List.of(), Map.of()).services();
         world.calls.clear();
         world.configure(() -> configuration(2, after));
         world.runUntil(world.now().plus(A_WHILE));

@@ -2,18 +2,27 @@ package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.whatif.ChangePreview;
+import org.quorate.whatif.Plan;
+import org.quorate.wire.Cbor;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
 final class ServiceWorld {
@@ -84,6 +93,25 @@ final class ServiceWorld {
         }
         assertThat(world.answers).as("answered").containsKey(client);
         return world.answers.get(client);
+    }
+
+    /** The preview of an update, from the snapshot of a manager. */
+    List<ServiceChange> preview(ServiceConfiguration next) {
+        return preview(Optional.of(next), List.of(), Map.of()).services();
+    }
+
+    RgReply.Effect preview(Optional<ServiceConfiguration> next, List<Plan.Step> orders,
+            Map<String, List<String>> lacking) {
+        return ChangePreview.of(world.configuration(), snapshotIn(ask(new RgRequest.SnapshotQuery())), next, orders,
+                lacking);
+    }
+
+    static ManagerSnapshot snapshotIn(RgReply reply) {
+        try {
+            return Cbor.read(((RgReply.Snapshot) reply).state(), ManagerSnapshot.class);
+        } catch (IOException garbled) {
+            throw new AssertionError(garbled);
+        }
     }
 
     RgReply.Services status() {

@@ -6,9 +6,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.api.ccs.change.QuorumOutlook;
+import org.quorate.api.cman.CmanReply;
 import org.quorate.ccsd.core.Candidate;
+import org.quorate.cman.core.decision.SupposedClusters;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.simulation.daemon.CmanTool;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.draft.NodeChanges;
 import org.quorate.simulation.draft.Rearrangement;
@@ -52,12 +56,17 @@ public final class LiveUpdates {
     /** Runs {@code ccs_tool update} on some node. Only a swap of ids is forced against ccsd's refusal. */
     public void edit() {
         var node = chance.oneOf(cluster.nodes());
+        CmanTool.describe(node.node(), (status, nodes) -> edit(node, status, nodes.records()));
+    }
+
+    private void edit(ConfigurationNode node, CmanReply.Status status, String records) {
         var inForce = node.node().config();
         var next = read(chance.permille(300) ? NodeChanges.withNodesOf(inForce, nextServices())
                 : NodeChanges.edited(cluster.site().config(), inForce, nextServices(), chance));
-        var change = new ClusterChange(node.epoch(), inForce, next);
+        var change = new ClusterChange(node.epoch(), inForce, next,
+                new SupposedClusters().running(inForce, status, records).proposed(next));
         if (change.dangers().isEmpty() || next.nodes().size() == inForce.nodes().size()
-                && !change.quorum().dissolves()) {
+                && change.quorum().filter(QuorumOutlook::dissolves).isEmpty()) {
             propose(node, next);
         }
     }

@@ -1,6 +1,9 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 
 /** {@code cman_tool} as people use it on a node; nothing happens where no cmand runs. */
@@ -29,10 +32,20 @@ public final class CmanTool {
         run(node, new CmanRequest.Kill(whom.machine().name().name(), ""));
     }
 
+    /** {@code cman_tool status}, with the voting records. */
+    public static void describe(SimulatedNode node, BiConsumer<CmanReply.Status, CmanReply.Nodes> answer) {
+        connect(node, link -> link.ask(new CmanRequest.StatusQuery(), status -> link.ask(new CmanRequest.NodesQuery(),
+                nodes -> answer.accept((CmanReply.Status) status, (CmanReply.Nodes) nodes))));
+    }
+
     private static void run(SimulatedNode node, CmanRequest request) {
+        connect(node, link -> link.tell(request));
+    }
+
+    private static void connect(SimulatedNode node, Consumer<CmanLink> use) {
         node.cmand().ifPresent(cmand -> {
             var tool = node.machine().start("cman_tool");
-            cmand.connect(tool, _ -> { }, tool::end).tell(request);
+            use.accept(cmand.connect(tool, _ -> { }, tool::end));
             node.site().world().time().after(PATIENCE, tool::end);
         });
     }

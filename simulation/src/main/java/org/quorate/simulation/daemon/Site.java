@@ -104,7 +104,8 @@ public final class Site {
         return configuration.services().stream().filter(one -> !configuration.replicated().isOwnerless(one)).toList();
     }
 
-    ServiceConfiguration servicesOf(ClusterConfig version) {
+    /** The services of a cluster.conf, by the simulated agents. */
+    public ServiceConfiguration servicesOf(ClusterConfig version) {
         return ServiceConfiguration.read(version, rules);
     }
 

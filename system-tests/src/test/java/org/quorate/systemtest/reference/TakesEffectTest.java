@@ -27,9 +27,9 @@ import org.quorate.config.xml.Element;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
-import org.quorate.rgmanager.core.change.ChangePreview;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
+import org.quorate.rgmanager.whatif.ChangePreview;
 import org.quorate.systemtest.kit.Build;
 
 /**

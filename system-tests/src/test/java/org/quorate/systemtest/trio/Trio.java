@@ -178,8 +178,9 @@ final class Trio implements AutoCloseable {
         Output output = clusvcadm(node, arguments);
         assertThat(output.out()).as(output.toString()).isEqualTo(line + "\n");
         assertThat(output.status()).as(output.toString()).isEqualTo(status);
-        assertThat(output.err()).as("a reason of what did not come to pass").matches("(clusvcadm: .+\n)?");
-        assertThat(output.err().isEmpty()).as(output.toString()).isEqualTo(line.contains("Success")
+        String withoutPreview = output.err().replaceAll("(?m)^(Warning|Note): \\w+:\\S+ on .+\n", "");
+        assertThat(withoutPreview).as("a reason of what did not come to pass").matches("(clusvcadm: .+\n)?");
+        assertThat(withoutPreview.isEmpty()).as(output.toString()).isEqualTo(line.contains("Success")
                 || line.startsWith("Resource groups") || status == 1);
     }
 

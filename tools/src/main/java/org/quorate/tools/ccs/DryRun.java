@@ -2,15 +2,12 @@ package org.quorate.tools.ccs;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.List;
 import org.quorate.agents.SecretParameters;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
-import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.XmlText;
 import org.quorate.system.Paths;
-import org.quorate.tools.service.EffectText;
 import org.quorate.wire.RefusedException;
 
 /**
@@ -46,10 +43,10 @@ final class DryRun {
             out.println("  no changes");
         }
         changes.forEach(change -> out.println("  " + change.line()));
-        var change = RunningCluster.change(paths, current.document(), bytes);
-        change.ifPresent(known -> known.notices().forEach(out::println));
-        EffectText.of(paths, bytes).forEach(out::println);
-        var dangers = change.map(ClusterChange::dangers).orElse(List.of());
+        var effect = UpdateEffect.of(paths, current.document(), bytes);
+        effect.notices().forEach(out::println);
+        effect.services().forEach(out::println);
+        var dangers = effect.dangers();
         dangers.forEach(danger -> out.println("Refused without --force: " + danger));
         out.println("Nothing was changed.");
         return dangers.isEmpty() && result.verdicts().stream().allMatch(one -> one.refusal().isEmpty()) ? 0 : 1;

@@ -15,14 +15,15 @@ final class RunningCluster {
 
     private RunningCluster() {}
 
-    /** The change of what runs; nothing where no cmand answers or a file cannot be read. */
+    /** The change of what runs, without its votes; nothing where no cmand answers or a file cannot be read. */
     static Optional<ClusterChange> change(Paths paths, byte[] current, byte[] next) {
         var now = ClusterConfig.read(current).config();
         var then = ClusterConfig.read(next).config();
         try (var cman = CmanClient.connect(paths, "ccs_tool")) {
             var epoch = cman.status().present();
             return now.isPresent() && then.isPresent()
-                    ? Optional.of(new ClusterChange(epoch, now.get(), then.get())) : Optional.empty();
+                    ? Optional.of(new ClusterChange(epoch, now.get(), then.get(), Optional.empty()))
+                    : Optional.empty();
         } catch (IOException | RefusedException away) {
             return Optional.empty();
         }

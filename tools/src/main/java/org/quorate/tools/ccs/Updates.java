@@ -193,12 +193,13 @@ public final class Updates implements Edits.Update {
 
     private int bringIntoForce(CcsClient client, CcsReply.Document current, byte[] bytes, boolean verbose, How how)
             throws IOException, RefusedException {
-        // Judged by the cluster as it is before, said only of a file that comes into force.
-        var notices = RunningCluster.change(paths, current.document(), bytes).map(ClusterChange::notices)
-                .orElse(List.of());
         var busy = BusyServices.beforeUpdate(paths, err);
+        var effect = UpdateEffect.beforeUpdate(paths, current.document(), bytes);
+        if (how.forced() || effect.dangers().isEmpty()) {
+            effect.warnings().forEach(err::println);
+        }
         var updated = client.update(new CcsRequest.Update(bytes, Login.ofCaller(), how.name(), how.forced()));
-        notices.forEach(err::println);
+        effect.notices().forEach(err::println);
         busy.forEach(err::println);
         updated.lacks().forEach(line -> err.println("Warning: " + line));
         if (verbose) {

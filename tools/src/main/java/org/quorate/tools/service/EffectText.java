@@ -1,56 +1,50 @@
 package org.quorate.tools.service;
 
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.RgClient;
-import org.quorate.api.rgmanager.RgReply;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
-import org.quorate.config.ClusterConfig;
-import org.quorate.config.NodeConfig;
-import org.quorate.system.Paths;
-import org.quorate.wire.RefusedException;
+import org.quorate.whatif.Preview;
 
-/** The preview of a new cluster.conf's effect on running services. */
+/** The preview of a plan's effect on running services, as lines for people. */
 public final class EffectText {
     private static final String INDENT = "  ";
+    private static final int MOST_WARNINGS = 20;
 
     private EffectText() {}
 
-    /**
-     * Asks the rgmanager of this node; where that does not tell, one line says so.
-     *
-     * @param document the bytes of the other cluster.conf
-     * @return lines for people, at least one
-     */
-    public static List<String> of(Paths paths, byte[] document) {
-        try (var rgmanager = RgClient.connect(paths, "ccs_tool")) {
-            return lines(rgmanager.effectOf(document), document);
-        } catch (RefusedException refused) {
-            return List.of("Services: rgmanager cannot predict the effect: " + refused.getMessage());
-        } catch (IOException missing) {
-            return List.of("Services: effect unknown, because rgmanager does not answer on this node");
-        }
-    }
-
-    private static List<String> lines(RgReply.Effect effect, byte[] document) {
-        if (effect.services().isEmpty()) {
+    /** The lines of a dry run; at least one. */
+    public static List<String> of(Preview preview, IntFunction<String> nodeName) {
+        if (!preview.unknown().isEmpty()) {
+            return List.of("Services: effect unknown, because " + preview.unknown());
+        } else if (preview.services().isEmpty()) {
             return List.of("Services: there are none");
         }
         var lines = new ArrayList<>(List.of("Services:"));
-        for (var change : effect.services()) {
-            change.lines(id -> nameOf(id, document)).forEach(line -> lines.add(INDENT + line));
-        }
-        effect.remarks().forEach(remark -> lines.add(INDENT + "note: " + remark));
-        String interrupted = effect.services().stream().filter(ServiceChange::interrupts)
-                .map(change -> change.service().text()).collect(Collectors.joining(", "));
+        preview.services().forEach(change -> change.lines(nodeName).forEach(line -> lines.add(INDENT + line)));
+        preview.remarks().forEach(remark -> lines.add(INDENT + "note: " + remark));
+        String interrupted = names(preview, ServiceChange::interrupts);
         lines.add(interrupted.isEmpty() ? "No running service is interrupted." : "Interrupted: " + interrupted);
+        Optional.of(names(preview, Preview::strands)).filter(names -> !names.isEmpty())
+                .ifPresent(names -> lines.add("Not running afterwards: " + names));
         return lines;
     }
 
-    private static String nameOf(int id, byte[] document) {
-        return ClusterConfig.read(document).config().flatMap(c -> c.node(id)).map(NodeConfig::name)
-                .orElse("node " + id);
+    private static String names(Preview preview, Predicate<ServiceChange> which) {
+        return preview.services().stream().filter(which).map(change -> change.service().text())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** A line for each of these services that is interrupted; those that stay down come first, as warnings. */
+    public static List<String> warnings(Stream<ServiceChange> changes, IntFunction<String> nodeName) {
+        var lines = changes.filter(ServiceChange::interrupts).sorted(Comparator.comparing(one -> !Preview.strands(one)))
+                .map(one -> (Preview.strands(one) ? "Warning: " : "Note: ") + one.lines(nodeName).getFirst()).toList();
+        return lines.size() <= MOST_WARNINGS ? lines : Stream.concat(lines.stream().limit(MOST_WARNINGS),
+                Stream.of("Note: " + (lines.size() - MOST_WARNINGS) + " more services are interrupted.")).toList();
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.cli.CommandLine;
 import org.quorate.cli.CommandLine.LongOption;
+import org.quorate.whatif.Plan;
 
 /** The options of clusvcadm that give a {@link ServiceOrder}. */
 public final class OrderOptions {
@@ -102,6 +103,13 @@ public final class OrderOptions {
             case RESTART -> new ServiceOrder.RestartResource(service, resource);
             default -> new ServiceOrder.SetManaged(service, resource, verb == MANAGE);
         };
+    }
+
+    /** The order as a step of a plan, if it can interrupt a service. */
+    public Optional<Plan.Step> step(String node) {
+        return verb != BAN && verb != UNBAN ? Optional.empty()
+                : Optional.of(new Plan.Step(verb == BAN ? Plan.Action.BAN : Plan.Action.UNBAN,
+                        ServiceName.parse(name).text(), node));
     }
 
     /** What is printed before the result. */

@@ -2,47 +2,23 @@ package org.quorate.tools.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.rgmanager.ResourceChange;
 import org.quorate.api.rgmanager.ResourceChange.Deed;
-import org.quorate.api.rgmanager.RgEvent;
-import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceChange.Kind;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.system.Paths;
-import org.quorate.wire.Hello;
-import org.quorate.wire.server.FrameServer;
-import org.quorate.wire.server.LocalAcceptor;
-import org.quorate.wire.server.Session;
+import org.quorate.whatif.Preview;
 
 class EffectTextTest {
-    private static final byte[] DOCUMENT = ("<cluster name=\"c\" config_version=\"2\"><clusternodes>"
-            + "<clusternode name=\"am2\" nodeid=\"2\"/></clusternodes></cluster>").getBytes(StandardCharsets.UTF_8);
+    private static final IntFunction<String> NAMES = id -> id == 2 ? "am2" : "node " + id;
 
-    @TempDir
-    private Path root;
-
-    private List<String> told(RgReply answer) throws Exception {
-        var paths = new Paths(root);
-        var handler = new FrameServer.Handler<RgRequest, RgReply, RgEvent>() {
-            @Override
-            public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
-                assertThat(((RgRequest.EffectQuery) request).document()).isEqualTo(DOCUMENT);
-                session.reply(id, answer);
-            }
-        };
-        try (var _ = FrameServer.open(LocalAcceptor.at(paths.socket("rgmanager")), RgProtocol.LOCAL,
-                Hello.of("rgmanager"), handler)) {
-            return EffectText.of(paths, DOCUMENT);
-        }
+    private static List<String> told(RgReply.Effect effect) {
+        return EffectText.of(new Preview(List.of(), effect.services(), effect.remarks(), ""), NAMES);
     }
 
     private static ServiceChange change(String name, Kind kind, int owner, String why, ResourceChange... resources) {
@@ -50,7 +26,7 @@ class EffectTextTest {
     }
 
     @Test
-    void eachServiceHasItsLine() throws Exception {
+    void eachServiceHasItsLine() {
         assertThat(told(new RgReply.Effect(List.of(
                 change("db", Kind.UNTOUCHED, 2, ""),
                 change("web", Kind.CHANGED, 2, "", new ResourceChange("service:web/fs:data", Deed.RESTART,
@@ -70,22 +46,28 @@ class EffectTextTest {
     }
 
     @Test
-    void statesThatNothingIsInterrupted() throws Exception {
+    void statesThatNothingIsInterrupted() {
         assertThat(told(new RgReply.Effect(List.of(change("db", Kind.RECONFIGURED, 2, "")), List.of())))
                 .endsWith("No running service is interrupted.");
         assertThat(told(new RgReply.Effect(List.of(), List.of()))).containsExactly("Services: there are none");
     }
 
     @Test
-    void reportsAManagerThatGivesNoPreview() throws Exception {
-        assertThat(told(new RgReply.Ended(ServiceResult.NO_QUORUM, 0, "the managers have not agreed yet")))
-                .containsExactly("Services: rgmanager cannot predict the effect: Operation requires quorum;"
-                        + " the managers have not agreed yet");
+    void withoutARunningManagerNothingIsKnown() {
+        assertThat(EffectText.of(Preview.unknown("rgmanager does not answer on this node"), NAMES)).containsExactly(
+                "Services: effect unknown, because rgmanager does not answer on this node");
     }
 
     @Test
-    void withoutARunningManagerNothingIsKnown() {
-        assertThat(EffectText.of(new Paths(root), DOCUMENT)).containsExactly(
-                "Services: effect unknown, because rgmanager does not answer on this node");
+    void whatStaysDownIsNamedLastInADryRunAndFirstInWarnings() {
+        var changes = List.of(change("web", Kind.RESTARTED, 2, "it moves"), change("db", Kind.STOPPED, 2, "so"),
+                change("mail", Kind.UNTOUCHED, 2, ""));
+
+        assertThat(told(new RgReply.Effect(changes, List.of())))
+                .endsWith("Interrupted: service:web, service:db", "Not running afterwards: service:db");
+        assertThat(EffectText.warnings(changes.stream(), NAMES)).containsExactly(
+                "Warning: service:db on am2 stops: so", "Note: service:web on am2 restarts: it moves");
+        assertThat(EffectText.warnings(Collections.nCopies(25, changes.getFirst()).stream(), NAMES)).hasSize(21)
+                .endsWith("Note: 5 more services are interrupted.");
     }
 }

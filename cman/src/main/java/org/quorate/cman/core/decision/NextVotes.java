@@ -58,6 +58,14 @@ final class NextVotes {
         return next;
     }
 
+    /** The votes that the members' cluster.conf asks for, even if the members lack a majority of them. */
+    static VoteTable wanted(VotingRecord last, Partition partition) {
+        var next = new NextVotes(partition, last.votes(), last.victims());
+        next.update();
+        next.removeDeparted();
+        return next.table();
+    }
+
     /** The votes at the end of a takeover: those of cluster.conf, unless the members have gone on from a record. */
     static NextVotes takingOver(Partition partition, Takeover.Kind kind, List<VoteChange> orders) {
         var last = partition.history().last().filter(_ -> kind == Takeover.Kind.ORDERED || kind == Takeover.Kind.RACE);

@@ -2,6 +2,7 @@ package org.quorate.cman.core.decision;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.quorum.Admission;
@@ -41,6 +42,15 @@ record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean 
         // ccsd refuses an update without quorum.
         return votes.quorate() ? then(reports.updated(next)).withoutVictims(victim ->
                 next.node(victim.name().name()).isEmpty()) : this;
+    }
+
+    @Override
+    public Optional<Prediction.Votes> proposed(ClusterConfig next) {
+        return reports.history().last().filter(_ -> votes.quorate()).map(last -> {
+            var partition = new Partition(reports.reading(next).all());
+            var quorum = Tallies.quorate(partition, NextVotes.wanted(last, partition)).quorum();
+            return new Prediction.Votes(quorum.present() >= quorum.needed(), quorum.present(), quorum.needed());
+        });
     }
 
     @Override

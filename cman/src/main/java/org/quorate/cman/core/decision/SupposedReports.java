@@ -34,6 +34,13 @@ record SupposedReports(ClusterConfig config, int version, List<NodeConfig> membe
                 disk ? List.of() : withDisk, history);
     }
 
+    /** The same members with another cluster.conf. A disk that it adds has no votes yet. */
+    SupposedReports reading(ClusterConfig next) {
+        return new SupposedReports(next, version + 1,
+                members.stream().map(node -> next.node(node.name()).orElse(node)).toList(),
+                Settings.Disk.of(config).votes() == 0 ? List.of() : withDisk, history);
+    }
+
     SupposedReports updated(ClusterConfig next) {
         var present = next.nodes().stream().filter(node -> config.node(node.name()).isEmpty()
                 || members.stream().anyMatch(member -> member.name().equals(node.name()))).toList();

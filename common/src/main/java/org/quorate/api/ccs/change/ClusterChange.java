@@ -8,6 +8,9 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.QuorumDiskConfig;
+import org.quorate.whatif.Prediction;
 
 /**
  * Another cluster.conf for the cluster that runs.
@@ -15,14 +18,21 @@ import org.quorate.config.ClusterConfig;
  * @param epoch who is a member, and who failed and is not fenced yet
  * @param now   what is in force
  * @param next  what is to be
+ * @param then  cmand's count by the votes of {@code next}; empty if it is not known
  */
-public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) {
+public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, Optional<Prediction.Votes> then) {
     /** The code of a refusal that an administrator may overrule. */
     public static final String UNSAFE = "EUNSAFE";
 
-    /** What it does to the quorum. */
-    public QuorumOutlook quorum() {
-        return QuorumOutlook.of(epoch, now, next);
+    /** What it does to the quorum, if that is known. */
+    public Optional<QuorumOutlook> quorum() {
+        return then.map(votes ->
+                new QuorumOutlook(epoch.votes(), epoch.quorum(), votes.present(), votes.needed(), absent(next)));
+    }
+
+    private List<String> absent(ClusterConfig file) {
+        var members = epoch.names().stream().map(NodeName::name).toList();
+        return file.nodes().stream().map(NodeConfig::name).filter(name -> !members.contains(name)).toList();
     }
 
     /** Why it must not come into force unless somebody insists, a line each. */
@@ -43,25 +53,29 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
         absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
                 + "which this update outdates; let it rejoin first, or force the update if it will never start with "
                 + "that file again"));
-        var quorum = quorum();
+        var absent = absent(next);
         if (removesNeededDisk()) {
             dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
-                    + (quorum.absent().isEmpty() ? "lower its votes"
-                            : "start " + String.join(" or ", quorum.absent())) + " first");
-        } else if (quorum.dissolves()) {
-            dangers.add("the members would have no majority of the new votes: " + quorum.presentThen()
-                    + " votes present, " + quorum.neededThen() + " needed; " + (quorum.absent().isEmpty()
+                    + (absent.isEmpty() ? "lower its votes" : "start " + String.join(" or ", absent)) + " first");
+        } else {
+            quorum().filter(QuorumOutlook::dissolves).ifPresent(quorum -> dangers.add(
+                    "the members would have no majority of the new votes: " + quorum.presentThen()
+                    + " votes present, " + quorum.neededThen() + " needed; " + (absent.isEmpty()
                             ? "check expected_votes and the quorum disk"
-                            : "start " + String.join(" or ", quorum.absent()) + " first")
-                    + ". After a forced update, the old votes stay until the members have that majority");
+                            : "start " + String.join(" or ", absent) + " first")
+                    + ". After a forced update, the old votes stay until the members have that majority"));
         }
         return List.copyOf(dangers);
     }
 
     /** The disk's votes end with the update, but the new votes need a majority of the old ones. */
     private boolean removesNeededDisk() {
-        return QuorumOutlook.diskVotes(now) > 0 && QuorumOutlook.diskVotes(next) == 0 && epoch.quorate()
+        return diskVotes(now) > 0 && diskVotes(next) == 0 && epoch.quorate()
                 && epoch.members().stream().mapToInt(Member::votes).sum() < epoch.quorum();
+    }
+
+    private static int diskVotes(ClusterConfig config) {
+        return QuorumDiskConfig.of(config).map(QuorumDiskConfig::votes).orElse(0);
     }
 
     /** The nodes that would miss an update that adds a node to a two-node cluster, or ends two-node mode. */
@@ -69,26 +83,22 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) 
         if (!now.cman().twoNode() || next.cman().twoNode() && now.nodeNames().containsAll(next.nodeNames())) {
             return List.of();
         }
-        var members = epoch.names().stream().map(NodeName::name).toList();
-        return now.nodeNames().stream().filter(name -> !members.contains(name)).toList();
+        return absent(now);
     }
 
     private Optional<String> identity(NodeId id, String name, String state, String remedy) {
-        var then = next.node(name);
-        if (then.isEmpty()) {
+        var later = next.node(name);
+        if (later.isEmpty()) {
             return Optional.of(name + " " + state + " and is missing in this file; " + remedy);
         }
-        return then.get().id() == id.number() ? Optional.empty() : Optional.of(name + " " + state + " with nodeid "
-                + id.number() + " and has nodeid " + then.get().id() + " in this file; " + remedy);
+        return later.get().id() == id.number() ? Optional.empty() : Optional.of(name + " " + state + " with nodeid "
+                + id.number() + " and has nodeid " + later.get().id() + " in this file; " + remedy);
     }
 
     /** What else somebody should know before, a line each. */
     public List<String> notices() {
         var notices = new ArrayList<String>();
-        var quorum = quorum();
-        if (quorum.changes()) {
-            notices.add(quorum.line());
-        }
+        quorum().filter(QuorumOutlook::changes).map(QuorumOutlook::line).ifPresent(notices::add);
         var ring = RingSettings.differences(now, next);
         if (!ring.isEmpty()) {
             notices.add("These settings take effect only after all nodes have been stopped at the same time: "

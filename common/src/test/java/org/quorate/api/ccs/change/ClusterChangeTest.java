@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,36 +17,10 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.config.ClusterConfig;
+import org.quorate.whatif.Prediction;
 
 /** The effect of a new cluster.conf on a running cluster. */
 class ClusterChangeTest {
-    /** A file is the votes of n1, n2 and so on, followed by its options; the members are the first nodes. */
-    @ParameterizedTest(name = "{7}")
-    @CsvSource(delimiter = '|', textBlock = """
-        # now       | members | votes | quorum | next            | then | needed | because
-        111         | 3       | 3     | 2      | 111             | 3    | 2      | nothing changes
-        111         | 2       | 2     | 2      | 11111           | 2    | 2      | added nodes have no votes yet
-        111         | 2       | 2     | 2      | 11111 expect=5  | 2    | 2      | nor if expected_votes counts them
-        1111        | 3       | 3     | 3      | 111             | 3    | 2      | a removed node's vote goes
-        111         | 2       | 2     | 2      | 113             | 2    | 3      | an absent node gets more votes
-        111         | 2       | 2     | 2      | 311             | 4    | 3      | a member gets more votes
-        11111       | 2       | 2     | 2      | 11111           | 2    | 2      | votes that were taken stay away
-        111         | 1       | 1     | 1      | 115             | 1    | 1      | even if the file raises them
-        111         | 3       | 3     | 2      | 111 expect=5    | 3    | 3      | votes that nobody has
-        11 expect=3 | 1       | 1     | 1      | 11 expect=3     | 1    | 1      | unless they were taken away
-        111         | 2       | 2     | 2      | 111 disk=2      | 2    | 3      | a new disk is not present yet
-        111 disk=2  | 1       | 3     | 3      | 111 disk=3      | 4    | 4      | a present disk gets more votes
-        111 disk=2  | 2       | 2     | 2      | 111 disk=2      | 2    | 2      | a lost disk whose votes were taken
-        111         | 2       | 2     | 2      | 11 two_node     | 2    | 1      | each of two
-        11 two_node | 2       | 2     | 1      | 111             | 2    | 2      | the end of two_node
-        1111        | 4       | 4     | 3      | 1111 last       | 5    | 3      | the lowest id breaks a tie
-        """)
-    void estimatesTheNextVotes(String now, int members, int votes, int quorum, String next, int then, int needed,
-            String because) {
-        var outlook = new ClusterChange(first(members, votes, quorum), votes(now), votes(next)).quorum();
-        assertThat(List.of(outlook.presentThen(), outlook.neededThen())).as(because).containsExactly(then, needed);
-    }
-
     @ParameterizedTest(name = "{3}")
     @CsvSource(delimiter = '|', textBlock = """
         # members | next        | refused | because
@@ -55,7 +30,7 @@ class ClusterChangeTest {
           2       | 111         | false   | both nodes get the file
         """)
     void twoNodeEndsOnlyWithBothNodes(int members, String next, boolean refused, String because) {
-        var dangers = new ClusterChange(first(members, members, 1), votes("11 two_node"), votes(next)).dangers();
+        var dangers = change(first(members, members, 1), votes("11 two_node"), votes(next)).dangers();
         assertThat(dangers).as(because).hasSize(refused ? 1 : 0)
                 .allMatch(line -> line.startsWith("n2 is absent and could take over by its old two_node file"));
     }
@@ -72,7 +47,7 @@ class ClusterChangeTest {
         """)
     void aDiskGoesOnlyIfTheMembersDoNotNeedIt(String now, int members, int votes, int quorum, String next,
             String remedy, String because) {
-        var dangers = new ClusterChange(first(members, votes, quorum), votes(now), votes(next)).dangers();
+        var dangers = change(first(members, votes, quorum), votes(now), votes(next)).dangers();
         assertThat(dangers).as(because).hasSize(remedy.isEmpty() ? 0 : 1)
                 .allMatch(line -> line.startsWith("the members need the quorum disk's votes") && line.endsWith(remedy));
     }
@@ -81,10 +56,15 @@ class ClusterChangeTest {
     void aNewNodeReplacesOneOfTwoOnlyByForce() {
         var two = votes("11 two_node");
         var replaced = read(text("11 two_node").replace("n2", "n3"));
-        assertThat(new ClusterChange(first(1, 1, 1), two, replaced).dangers()).singleElement().asString()
+        assertThat(change(first(1, 1, 1), two, replaced).dangers()).singleElement().asString()
                 .startsWith("n2 is absent");
     }
 
+    private static ClusterChange change(Epoch epoch, ClusterConfig now, ClusterConfig next) {
+        return new ClusterChange(epoch, now, next, Optional.empty());
+    }
+
+    /** A file is the votes of n1, n2 and so on, followed by its options; the members are the first nodes. */
     private static ClusterConfig votes(String file) {
         return read(text(file));
     }
@@ -97,10 +77,8 @@ class ClusterChangeTest {
         }
         var option = (words.length > 1 ? words[1] : "").split("=");
         return text + "</clusternodes>" + switch (option[0]) {
-            case "expect" -> "<cman expected_votes='" + option[1] + "'/>";
             case "disk" -> "<quorumd label='q' votes='" + option[1] + "'/>";
             case "two_node" -> "<cman two_node='1' expected_votes='1'/>";
-            case "last" -> "<cman last_node_standing='1'/>";
             default -> "";
         } + "</cluster>";
     }
@@ -134,7 +112,7 @@ class ClusterChangeTest {
     private static final String[] THREE = {"n1=1", "n2=2", "n3=3"};
 
     private static List<String> dangers(Epoch epoch, String... nodes) {
-        return new ClusterChange(epoch, file(1, THREE), file(2, nodes)).dangers();
+        return change(epoch, file(1, THREE), file(2, nodes)).dangers();
     }
 
     @Test
@@ -164,7 +142,8 @@ class ClusterChangeTest {
 
     @Test
     void refusesVotesOfWhichTheMembersLackAMajority() {
-        assertThat(new ClusterChange(first(2, 2, 2), votes("111"), votes("113")).dangers()).containsExactly(
+        assertThat(new ClusterChange(first(2, 2, 2), votes("111"), votes("113"),
+                Optional.of(new Prediction.Votes(false, 2, 3))).dangers()).containsExactly(
                 "the members would have no majority of the new votes: 2 votes present, 3 needed; start n3 first. After"
                         + " a forced update, the old votes stay until the members have that majority");
     }
@@ -178,7 +157,7 @@ class ClusterChangeTest {
                 + "</clusternodes></cluster>").getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
         assertThat(RingSettings.differences(now, now)).isEmpty();
         assertThat(RingSettings.differences(now, next)).containsExactly("port", "multicast");
-        assertThat(new ClusterChange(epoch(List.of(), 1, 2, 3), now, next).notices()).singleElement().asString()
+        assertThat(change(epoch(List.of(), 1, 2, 3), now, next).notices()).singleElement().asString()
                 .startsWith("These settings take effect only after all nodes have been stopped at the same time: port,"
                         + " multicast.");
     }

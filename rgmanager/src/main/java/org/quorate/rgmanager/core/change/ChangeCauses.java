@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /** Why each marked use of a resource is marked, and each use below it affected; read before a walk clears the marks. */
-final class ChangeCauses {
+public final class ChangeCauses {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;
     /** Why a resource of the old tree stops, by path; fixed after construction. */
@@ -18,12 +19,25 @@ final class ChangeCauses {
     /** Why a resource of the new tree starts or is reconfigured, by path; fixed after construction. */
     private final SortedMap<String, String> ofNew = new TreeMap<>();
 
-    /** Both configurations are marked by then. */
-    ChangeCauses(ResourceConfiguration old, ResourceConfiguration now) {
+    /** Compares copies, so that neither configuration is touched. */
+    public static ChangeCauses between(ServiceConfiguration running, ServiceConfiguration next) {
+        var old = running.again();
+        var now = next.again();
+        Delta.mark(old.resources(), now.resources());
+        return new ChangeCauses(old.resources(), now.resources());
+    }
+
+    private ChangeCauses(ResourceConfiguration old, ResourceConfiguration now) {
         this.old = old;
         this.now = now;
         old.tree().roots().forEach(root -> read(root, Mark.NEEDSTOP, ofOld));
         now.tree().roots().forEach(root -> read(root, Mark.NEEDSTART, ofNew));
+    }
+
+    /** The differences in a service's own attributes, in words; empty if there are none. */
+    public static String ofPolicy(TreeNode old, TreeNode now) {
+        return Difference.between(old.resource(), now.resource()).stream().map(Difference::line)
+                .collect(Collectors.joining(", "));
     }
 
     private void read(TreeNode node, Mark mark, SortedMap<String, String> causes) {
@@ -81,18 +95,18 @@ final class ChangeCauses {
     }
 
     /** Whether anything is new or told in a service of the new tree. */
-    boolean touch(TreeNode root) {
+    public boolean touch(TreeNode root) {
         return ofNew.containsKey(root.path()) || root.children().stream().anyMatch(this::touch)
-                || ofOld.keySet().stream().anyMatch(path -> path.startsWith(root.path() + "/"));
+                || !ofOld.subMap(root.path() + "/", root.path() + (char) ('/' + 1)).isEmpty();
     }
 
     /** Why something in the old tree stops; empty if it does not. */
-    String whyStopped(String path) {
+    public String whyStopped(String path) {
         return ofOld.getOrDefault(path, "");
     }
 
     /** Why something in the new tree starts or is told; empty if it does not. */
-    String whyStarted(String path) {
+    public String whyStarted(String path) {
         return ofNew.getOrDefault(path, "");
     }
 }

@@ -238,6 +238,12 @@ public final class ServiceConfiguration {
         return exclusives;
     }
 
+    /** Whether the start, stop or move of a service may make the cluster stop another one. */
+    public boolean isTied(ServiceName service) {
+        return relations().concern(service) || !dependents(service).isEmpty() || !exclusives().isEmpty()
+                || !importance().leading().isEmpty();
+    }
+
     /** Whether there is such a service. */
     public boolean has(ServiceName service) {
         return roots.containsKey(service);

@@ -111,9 +111,6 @@ public sealed interface ServicesEvent {
     /** So long a client should wait for the managers to agree, if it still does. */
     record PatienceOver(long client) implements ServicesEvent {}
 
-    /** A client on this node wants to know what another configuration would do. */
-    record EffectAsked(long client, ServiceConfiguration other) implements ServicesEvent {}
-
     /** Another configuration is in force. */
     record Configured(ServiceConfiguration configuration) implements ServicesEvent {}
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,8 @@ import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Risks;
 import org.quorate.wire.server.StatusSocket;
 
 /** The judgement of this node's view, as text and as JSON. */
@@ -33,9 +36,12 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         if (!Files.notExists(socket) && !Files.isWritable(socket)) {
             return unread("permission denied; run it as root", nowMs);
         }
-        try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
+        try (var risks = new Risks.Begun(new PredictorProcess(paths,
+                        Collections.max(List.of(limit, PredictorProcess.PATIENT))));
+                var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             // root may read cluster.conf, and the daemons tell other users no secrets.
-            var status = reader.read(nowMs, text -> text);
+            var read = reader.read(nowMs, text -> text);
+            var status = risks.of(read).addedTo(read);
             return new HealthReport(status, Health.of(Survey.local(status)), nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);

@@ -1,0 +1,35 @@
+package org.quorate.ccsd;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.quorate.api.cman.CmanProtocol;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.config.ClusterConfig;
+import org.quorate.system.Paths;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.model.QuorumModel;
+import org.quorate.wire.FrameClient;
+import org.quorate.wire.Hello;
+import org.quorate.wire.RefusedException;
+
+/** The count of the members by the votes of a new cluster.conf, from cmand's records and its own rules. */
+record NextQuorum(Paths paths) {
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+
+    /** Empty if cmand does not tell. That is safe: it keeps the old votes rather than lose quorum by new ones. */
+    Optional<Prediction.Votes> by(ClusterConfig now, ClusterConfig next) {
+        return ServiceLoader.load(QuorumModel.class).findFirst().flatMap(model -> {
+            try (var cman = FrameClient.local(paths.socket("cmand"), CmanProtocol.LOCAL, Hello.of("ccsd"),
+                    FrameClient.Listener.none(), LIMIT)) {
+                return cman.call(new CmanRequest.StatusQuery(), LIMIT) instanceof CmanReply.Status status
+                        && cman.call(new CmanRequest.NodesQuery(), LIMIT) instanceof CmanReply.Nodes nodes
+                        ? model.running(now, status, nodes.records()).proposed(next) : Optional.empty();
+            } catch (IOException | RefusedException away) {
+                return Optional.empty();
+            }
+        });
+    }
+}

@@ -1,0 +1,141 @@
+package org.quorate.rgmanager.whatif;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.config.placement.CheckConfig;
+import org.quorate.rgmanager.core.change.ChangeCauses;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.Preview;
+
+/** The effect of an update or of orders on each service. The cores carry them out in a rehearsal. */
+public final class ChangePreview {
+    private final ServiceConfiguration old;
+    private final ServiceConfiguration next;
+    private final ManagerSnapshot state;
+    private final ChangeCauses causes;
+    /** The services that the update may repair. */
+    private final List<ServiceName> changed;
+    private final KnownFailures failures;
+    private final SequencedSet<String> remarks = new LinkedHashSet<>();
+
+    private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, ServiceConfiguration next,
+            Map<String, List<String>> lacking) {
+        this.old = old;
+        this.next = next;
+        this.state = state;
+        causes = ChangeCauses.between(old, next);
+        changed = KnownFailures.changedBy(causes, next);
+        failures = new KnownFailures(lacking).without(changed);
+    }
+
+    /**
+     * Rehearses an update, and then orders.
+     *
+     * @param draft   its version must not be lower
+     * @param lacking by service, the nodes on which its start fails
+     * @return all services in the order of the running configuration, then those that are new
+     */
+    public static RgReply.Effect of(ServiceConfiguration running, ManagerSnapshot state,
+            Optional<ServiceConfiguration> draft, List<Plan.Step> orders, Map<String, List<String>> lacking) {
+        var preview = new ChangePreview(running, state, draft.orElse(running), lacking);
+        draft.ifPresent(_ -> preview.remarkOnDraft());
+        var runs = IntStream.range(0, Timing.variations(running.services().size(), state.managers().size()))
+                .mapToObj(variation -> preview.rehearse(variation, draft.isPresent(), orders)).toList();
+        var all = new LinkedHashSet<>(running.declared());
+        all.addAll(preview.next.declared());
+        return new RgReply.Effect(all.stream().map(service -> worst(service, runs)).toList(),
+                List.copyOf(preview.remarks));
+    }
+
+    /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
+    public static List<ServiceChange> ifAllRan(ServiceConfiguration old, ServiceConfiguration now) {
+        var cluster = new Rehearsal(old, ManagerSnapshot.NONE, 0);
+        cluster.join(old.nodes().isEmpty() ? List.of(1) : old.nodes().keySet());
+        Position.allIn(cluster).forEach((service, position) -> {
+            if (position.isDisabled()) {
+                cluster.order(eventOf(new Plan.Step(Plan.Action.ENABLE, service.text(), ""), old));
+            }
+        });
+        return of(old, cluster.snapshot(), Optional.of(now), List.of(), Map.of()).services();
+    }
+
+    private void remarkOnDraft() {
+        remarks.addAll(next.problems());
+        next.relations().checks().stream().map(CheckConfig::name).filter(check -> !old.relations().isCheck(check))
+                .forEach(check -> remarks.add("this supposes that the new check " + check + " passes on all nodes"));
+    }
+
+    private RehearsedChanges rehearse(int variation, boolean updates, List<Plan.Step> orders) {
+        var cluster = new Rehearsal(old, state, variation);
+        var before = Position.allIn(cluster);
+        changed.forEach(cluster.agents()::mend);
+        failures.plantIn(cluster);
+        if (updates) {
+            cluster.update(next);
+        }
+        for (var order : orders) {
+            if (cluster.order(eventOf(order, next)).orElse(null) instanceof RgReply.Ended ended
+                    && ended.result() != ServiceResult.SUCCESS) {
+                remarks.add("the order for " + order.service() + " would fail: "
+                        + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
+            }
+        }
+        if (!cluster.scripts().isEmpty()) {
+            remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
+        }
+        return new RehearsedChanges(old, causes, failures, before, cluster);
+    }
+
+    private static ServicesEvent eventOf(Plan.Step step, ServiceConfiguration configuration) {
+        var service = ServiceName.parse(step.service());
+        int node = configuration.nodes().entrySet().stream().filter(one -> one.getValue().equals(step.node()))
+                .mapToInt(Map.Entry::getKey).findFirst().orElse(0);
+        Function<ServiceRequest, ServicesEvent> act = request -> new ServicesEvent.Asked(0,
+                new RgRequest.Act(request, service, node, request == ServiceRequest.ENABLE && node == 0));
+        return switch (step.action()) {
+            case ENABLE -> act.apply(ServiceRequest.ENABLE);
+            case DISABLE -> act.apply(ServiceRequest.DISABLE);
+            case STOP -> act.apply(ServiceRequest.STOP_USER);
+            case RESTART -> act.apply(ServiceRequest.RESTART);
+            case RELOCATE -> act.apply(ServiceRequest.RELOCATE);
+            case MIGRATE -> act.apply(ServiceRequest.MIGRATE);
+            case UNFREEZE -> act.apply(ServiceRequest.UNFREEZE);
+            case BAN -> new ServicesEvent.Ordered(0, new ServiceOrder.Ban(service, node, 0));
+            case UNBAN -> new ServicesEvent.Ordered(0, new ServiceOrder.LiftBan(service, node));
+            case MAINTENANCE_ON, MAINTENANCE_OFF -> throw new IllegalArgumentException("maintenance is an update");
+        };
+    }
+
+    /** Starts can race, so the timings may differ in what they do to a service. */
+    private static ServiceChange worst(ServiceName service, List<RehearsedChanges> runs) {
+        var owners = runs.stream().map(run -> run.ownerOf(service)).filter(name -> !name.isEmpty()).distinct().sorted()
+                .toList();
+        var changes = runs.stream().map(run -> run.of(service, owners)).toList();
+        var worst = Collections.max(changes, Comparator.comparingInt(ChangePreview::harm));
+        return changes.stream().allMatch(one -> harm(one) == harm(worst)) ? worst
+                : new ServiceChange(service, worst.kind(), worst.owner(), worst.why()
+                        + (worst.why().isEmpty() ? "" : "; ") + "that depends on how long agents take",
+                        worst.resources());
+    }
+
+    private static int harm(ServiceChange change) {
+        return Preview.strands(change) ? 2 : change.interrupts() ? 1 : 0;
+    }
+}

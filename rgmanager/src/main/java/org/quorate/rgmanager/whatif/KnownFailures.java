@@ -1,0 +1,47 @@
+package org.quorate.rgmanager.whatif;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.change.ChangeCauses;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.whatif.Remark;
+
+/**
+ * The starts that the members' probes expect to fail.
+ *
+ * @param lacking by service, the names of the nodes that lack something that it needs
+ */
+record KnownFailures(Map<String, List<String>> lacking) {
+    /** Without the services that a draft changes, since it may be their repair. */
+    KnownFailures without(Collection<ServiceName> changed) {
+        var left = new TreeMap<>(lacking);
+        changed.forEach(service -> left.remove(service.text()));
+        return new KnownFailures(left);
+    }
+
+    /** The services of which a draft changes a resource. */
+    static List<ServiceName> changedBy(ChangeCauses causes, ServiceConfiguration next) {
+        return next.services().stream().filter(unit -> causes.touch(next.root(unit).orElseThrow()))
+                .map(next.replicated()::serviceOf).distinct().toList();
+    }
+
+    void plantIn(Rehearsal cluster) {
+        cluster.configuration().nodes().forEach((id, name) -> lacking.forEach((service, nodes) -> {
+            if (nodes.contains(name)) {
+                cluster.agents().fail(id, service);
+            }
+        }));
+    }
+
+    /** The details of why a service is down, which rgmanager cannot know if a probe has foretold the failure. */
+    String detail(ServiceName service, Position end) {
+        return end.obstacle().equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text())
+                ? "something that it needs is missing on " + String.join(", ", lacking.get(service.text()))
+                        + "; quorate check says what"
+                : end.detail();
+    }
+}

@@ -1,0 +1,222 @@
+package org.quorate.rgmanager.whatif;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ResourceChange;
+import org.quorate.api.rgmanager.ResourceChange.Deed;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceChange.Kind;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.change.ChangeCauses;
+import org.quorate.rgmanager.core.change.InstanceChange;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.whatif.StandInAgents.Call;
+import org.quorate.whatif.Remark;
+
+/** The description of what one rehearsal did to each service: the calls of its agents, and where it ended. */
+final class RehearsedChanges {
+    private static final Position ABSENT = Position.down(Remark.NO_NODE);
+
+    private final ServiceConfiguration old;
+    private final ServiceConfiguration now;
+    private final ChangeCauses causes;
+    private final KnownFailures failures;
+    private final SortedMap<ServiceName, Position> before;
+    private final SortedMap<ServiceName, Position> after;
+    private final Map<ServiceName, String> whyStopped;
+    /** By service, with those of its instances. */
+    private final Map<ServiceName, List<Call>> calls;
+    private final Map<ServiceName, List<Rehearsal.Transition>> transitions;
+    private final Set<ServiceName> frozen;
+
+    RehearsedChanges(ServiceConfiguration old, ChangeCauses causes, KnownFailures failures,
+            SortedMap<ServiceName, Position> before, Rehearsal ended) {
+        this.old = old;
+        this.causes = causes;
+        this.failures = failures;
+        this.before = before;
+        now = ended.configuration();
+        after = Position.allIn(ended);
+        whyStopped = ended.whyStopped();
+        calls = ended.agents().calls().stream().collect(Collectors.groupingBy(call -> serviceOf(call.unit())));
+        transitions = ended.transitions().stream().collect(Collectors.groupingBy(one -> serviceOf(one.unit())));
+        frozen = ended.snapshot().records().stream().map(VersionedRecord::record).filter(ServiceRecord::frozen)
+                .map(ServiceRecord::name).collect(Collectors.toSet());
+    }
+
+    private ServiceName serviceOf(ServiceName unit) {
+        return (now.has(unit) ? now : old).replicated().serviceOf(unit);
+    }
+
+    /** Its owner at the end; empty for none. */
+    String ownerOf(ServiceName service) {
+        return after.getOrDefault(service, ABSENT).owner();
+    }
+
+    /** The change of a service. {@code owners} are the nodes on which it ends in any timing. */
+    ServiceChange of(ServiceName service, List<String> owners) {
+        var was = before.getOrDefault(service, ABSENT);
+        var end = after.getOrDefault(service, ABSENT);
+        var resources = resources(service);
+        BiFunction<Kind, String, ServiceChange> change =
+                (kind, why) -> new ServiceChange(service, kind, was.node(), why, resources);
+        if (!old.has(service)) {
+            return change.apply(Kind.ADDED, end.runs() ? "it starts where its policy allows"
+                    : end.isDisabled() ? "its autostart is off" : whyDown(service));
+        } else if (!now.has(service)) {
+            return change.apply(was.node() != 0 && !stoppedWhole(service) ? Kind.ABANDONED : Kind.REMOVED,
+                    frozen.contains(service) ? "it is frozen" : "it is not in the new configuration");
+        } else if (was.runs() && !end.runs() || was.node() != 0 && end.node() == 0) {
+            return change.apply(Kind.STOPPED, joined(edit(service), whyDown(service)));
+        } else if (was.node() == 0) {
+            return end.runs() ? change.apply(Kind.RESTARTED, "it starts" + on(owners)) : idle(service);
+        } else if (stoppedWhole(service)) {
+            return change.apply(Kind.RESTARTED, joined(cause(service), !end.runs() ? whyDown(service)
+                    : owners.isEmpty() || owners.contains(was.owner()) ? "it starts again" + on(owners)
+                    : "it moves to " + String.join(" or ", owners)));
+        }
+        return running(service, resources);
+    }
+
+    private static String on(List<String> nodes) {
+        return nodes.isEmpty() ? "" : " on " + String.join(" or ", nodes);
+    }
+
+    private static String joined(String first, String second) {
+        return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
+    }
+
+    private ServiceChange idle(ServiceName service) {
+        boolean edited = policy(service).isPresent() || Stream.of(service,
+                ReplicatedServices.instance(service, now.nodes().isEmpty() ? 0 : now.nodes().firstKey()))
+                .flatMap(unit -> now.root(unit).stream()).anyMatch(causes::touch);
+        return new ServiceChange(service, Kind.UNTOUCHED, 0,
+                edited ? "its next start uses the new definition; " + whyDown(service) : "", List.of());
+    }
+
+    /** A service that ran all the time, if perhaps not all of it. */
+    private ServiceChange running(ServiceName service, List<ResourceChange> resources) {
+        if (frozen.contains(service) && resources.isEmpty()) {
+            return new ServiceChange(service, Kind.UNTOUCHED, before.get(service).node(), "it is frozen", resources);
+        }
+        var policy = policy(service)
+                .filter(one -> resources.stream().noneMatch(other -> other.resource().equals(one.resource())));
+        var all = Stream.concat(policy.stream(), resources.stream()).toList();
+        String from = before.get(service).owner();
+        String why = from.isEmpty() || from.equals(ownerOf(service)) ? roll(service)
+                : joined(cause(service), "it migrates to " + ownerOf(service));
+        var kind = !why.isEmpty() || all.stream().anyMatch(one -> one.deed() != Deed.RECONFIGURE) ? Kind.CHANGED
+                : all.isEmpty() ? Kind.UNTOUCHED : Kind.RECONFIGURED;
+        return new ServiceChange(service, kind, before.get(service).node(), why, all);
+    }
+
+    private String roll(ServiceName service) {
+        return InstanceChange.of(old, now, service) != InstanceChange.ROLL ? ""
+                : before.get(service).instances().size() == 1 ? "its only instance restarts"
+                : "its instances restart one at a time";
+    }
+
+    /** The new values of a service's own attributes that only rgmanager reads. No agent is called for them. */
+    private Optional<ResourceChange> policy(ServiceName service) {
+        return Optional.of(ChangeCauses.ofPolicy(old.root(service).orElseThrow(), now.root(service).orElseThrow()))
+                .filter(words -> !words.isEmpty())
+                .map(words -> new ResourceChange(service.text(), Deed.RECONFIGURE, words));
+    }
+
+    /** Whether there was a moment without its owner or primary, or without any of its instances. */
+    private boolean stoppedWhole(ServiceName service) {
+        var running = old.nodes().entrySet().stream()
+                .filter(node -> before.get(service).instances().contains(node.getValue()))
+                .map(node -> ReplicatedServices.instance(service, node.getKey()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (var one : transitions.getOrDefault(service, List.of())) {
+            if (one.stops() && (one.unit().equals(service) || running.remove(one.unit()) && running.isEmpty())) {
+                return true;
+            } else if (!one.stops() && !one.unit().equals(service)) {
+                running.add(one.unit());
+            }
+        }
+        return false;
+    }
+
+    private List<Call> callsOf(ServiceName service) {
+        return calls.getOrDefault(service, List.of());
+    }
+
+    /** Why a service stops as a whole: by its new definition, or else in rgmanager's words. */
+    private String cause(ServiceName service) {
+        return edit(service).isEmpty() ? whyStopped.getOrDefault(service, "") : edit(service);
+    }
+
+    private String edit(ServiceName service) {
+        var instances = InstanceChange.of(old, now, service);
+        if (instances != InstanceChange.ROLL) {
+            return instances == InstanceChange.REPLACE ? "its instances change, on all nodes"
+                    : causes.whyStopped(service.text());
+        }
+        // A changed resource stops after those below it.
+        String why = callsOf(service).reversed().stream().filter(call -> call.deed() == Deed.STOP)
+                .map(call -> causes.whyStopped(call.path())).filter(words -> !words.isEmpty()).findFirst().orElse("");
+        var was = before.get(service);
+        return joined(why, roll(service) + (was.owner().isEmpty() || was.instances().size() == 1 ? ""
+                : ", that on " + was.owner() + " after a switchover"));
+    }
+
+    private String whyDown(ServiceName service) {
+        var end = after.get(service);
+        if (end.isDisabled()) {
+            return before.get(service).isDisabled() ? "it stays disabled" : "it is disabled";
+        }
+        String reason = end.obstacle().orElseThrow().text();
+        String detail = failures.detail(service, end);
+        return "it stays down, because " + reason.substring(0, 1).toLowerCase(Locale.ROOT)
+                + reason.substring(1, reason.length() - 1) + (detail.isEmpty() ? "" : " (" + detail + ")");
+    }
+
+    private Stream<ResourceChange> instances(ServiceName service) {
+        var was = before.getOrDefault(service, ABSENT).instances();
+        var is = after.getOrDefault(service, ABSENT).instances();
+        return old.nodes().entrySet().stream()
+                .filter(node -> was.contains(node.getValue()) != is.contains(node.getValue()))
+                .map(node -> is.contains(node.getValue())
+                        ? new ResourceChange(service + "/the instance on " + node.getValue(), Deed.START,
+                                "its policy allows one there")
+                        : new ResourceChange(service + "/the instance on " + node.getValue(), Deed.STOP,
+                                whyStopped.getOrDefault(ReplicatedServices.instance(service, node.getKey()), "")));
+    }
+
+    /** What happened to each use of a resource, stops first. An instance that comes or goes counts as one. */
+    private List<ResourceChange> resources(ServiceName service) {
+        var was = before.getOrDefault(service, ABSENT).instances();
+        var is = after.getOrDefault(service, ABSENT).instances();
+        var all = new ArrayList<>(instances(service).toList());
+        var stops = new LinkedHashMap<String, Call>();
+        var others = new LinkedHashMap<String, Call>();
+        for (var call : callsOf(service)) {
+            String node = now.nameOf(call.node());
+            if (call.unit().equals(service)
+                    || !call.path().equals(call.unit().text()) && was.contains(node) && is.contains(node)) {
+                String path = service + call.path().substring(call.unit().text().length());
+                (call.deed() == Deed.STOP ? stops : others).putIfAbsent(path, call);
+            }
+        }
+        stops.forEach((path, call) -> all.add(new ResourceChange(path,
+                others.remove(path) == null ? Deed.STOP : Deed.RESTART, Optional.of(causes.whyStopped(call.path()))
+                        .filter(why -> !why.isEmpty()).orElse("it is part of what stops"))));
+        others.forEach((path, call) -> all.add(new ResourceChange(path, call.deed(), causes.whyStarted(call.path()))));
+        return all;
+    }
+}

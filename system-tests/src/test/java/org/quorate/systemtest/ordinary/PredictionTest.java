@@ -1,0 +1,162 @@
+package org.quorate.systemtest.ordinary;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.rgmanager.RgClient;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Output;
+import org.quorate.system.Paths;
+import org.quorate.systemtest.kit.Needs;
+
+/** The verdict and the warnings of the commands on three nodes, and what the cluster then does. */
+@Tag("installed")
+@Tag("alone")
+@Tag("nightly")
+class PredictionTest {
+    private static final String ONLY_3 = """
+            <failoverdomains><failoverdomain name='only3' restricted='1'><failoverdomainnode name='node3'/>
+            </failoverdomain></failoverdomains>""";
+
+    @TempDir
+    private static Path folder;
+    private static Cluster cluster;
+    private static int version = 1;
+
+    @BeforeAll
+    static void boot() throws IOException {
+        Needs.packagedFenceAgent();
+        Needs.programs("bindfs", "arping");
+        Needs.namespaces(false);
+        cluster = Cluster.build(Layout.THREE, folder);
+        cluster.boot();
+    }
+
+    @AfterEach
+    void isWellAgain() {
+        update("", "");
+        cluster.awaitWell();
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        try (var closing = cluster) {
+            if (closing != null) {
+                closing.report(Path.of("target", "prediction"));
+            }
+        }
+    }
+
+    private static String sh(Blade node, String command) {
+        return node.run("sh", "-ec", command).text();
+    }
+
+    private static Blade first() {
+        return cluster.nodes().getFirst();
+    }
+
+    /** Applies the layout with further content in {@code <rm>}, and waits until the cluster has settled. */
+    private static Output update(String options, String more) {
+        put(Layout.THREE.configuration().replace("</rm>", more + "</rm>")
+                .replace("config_version=\"1", "config_version=\"" + (version += 10)));
+        var output = run("ccs_tool update " + options + " /tmp/new.conf");
+        assertThat(output.status()).as("%s", output).isZero();
+        assertThat(run("clusvcadm --wait").status()).isZero();
+        return output;
+    }
+
+    private static void put(String conf) {
+        sh(first(), "cat > /tmp/new.conf <<'END'\n" + conf + "END");
+    }
+
+    private static Output run(String command) {
+        return first().run(Cluster.PATIENCE, "sh", "-c", command);
+    }
+
+    private static String state(String service) {
+        return sh(first(), "clustat -x -s " + service + " || :").replaceFirst("(?s).*state_str=\"(\\w+)\".*", "$1");
+    }
+
+    private static Duration timeOfCheck(int status) {
+        long start = System.nanoTime();
+        var output = run("quorate check -t 5");
+        var taken = Duration.ofNanos(System.nanoTime() - start);
+        System.out.println("quorate check took " + taken.toMillis() + " ms: " + output.out().lines().findFirst());
+        assertThat(output.status()).as("%s", output).isEqualTo(status);
+        return taken;
+    }
+
+    @Test
+    void threeServicesApartOnThreeNodesAreAWarning() {
+        update("", "<service name='b' apart='shop'/><service name='c' apart='shop b'/>");
+
+        assertThat(run("quorate check -t 5").out()).startsWith("WARNING: ")
+                .contains("b would not come back if node", "c would not come back if node", "No node can take it.");
+        assertThat(timeOfCheck(1)).isLessThan(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aWatchdogThatNoNodeHasFencesNobody() {
+        put(Layout.THREE.configuration().replaceAll("(?s)<fence>.*?</fence>", "")
+                .replace("<rm", "<fence_daemon watchdog='/dev/watchdog7'/><rm")
+                .replace("config_version=\"1", "config_version=\"" + (version += 10)));
+        sh(first(), "ccs_tool update /tmp/new.conf");
+
+        assertThat(run("quorate check -t 5").out()).contains("node1 cannot be fenced", "node3 cannot be fenced");
+    }
+
+    @Test
+    void ordersAndUpdatesWarnOfWhatTheyStrandAndSucceed() throws Exception {
+        String services = ONLY_3 + "<service name='db' domain='only3'/><service name='app' with='db'/>";
+        update("", services);
+        assertThat(run("quorate check -t 5").out()).contains("db has no second node").doesNotContain("app");
+
+        assertThat(run("ccs_tool maintenance --dry-run node3 on").out())
+                .containsPattern("Not running afterwards: service:db, service:app\n");
+        var maintenance = run("ccs_tool maintenance --wait node3 on");
+        assertThat(maintenance.err()).contains("Warning: service:db on node3 stops: ",
+                "Warning: service:app on node3 stops: ");
+        assertThat(List.of(maintenance.status(), state("db"), state("app"))).containsExactly(0, "stopped", "stopped");
+        assertThat(run("ccs_tool maintenance --wait node3 off").err()).doesNotContain("Warning");
+
+        try (var rgmanager = RgClient.connect(new Paths(first().root().orElseThrow()), "test")) {
+            assertThat(rgmanager.effectOf(Layout.THREE.configuration().getBytes(UTF_8)).services())
+                    .filteredOn(ServiceChange::interrupts).hasSize(2);
+        }
+        assertThat(run("clusvcadm -R app --wait").err()).isEmpty();
+        var disable = run("clusvcadm -d db --wait");
+        System.out.println(maintenance.err() + disable.err());
+        assertThat(disable.err()).startsWith("Warning: service:app on node3 stops: ").hasLineCount(1);
+        assertThat(List.of(disable.status(), state("app"))).containsExactly(0, "stopped");
+    }
+
+    @Test
+    void theDryRunNamesWhatStandsOnARestartedClone() {
+        String services = "<service name='proxy' instances='all' nfslock='%d'/><service name='front' with='proxy'/>";
+        update("", services.formatted(0));
+
+        assertThat(update("--dry-run", services.formatted(1)).out())
+                .contains("Interrupted: service:proxy, service:front\n");
+    }
+
+    @Test
+    void aThousandServicesAreCheckedWithinFiveSeconds() {
+        update("", IntStream.range(0, 1000).mapToObj(number -> "<service name='s" + number + "'"
+                + (number % 10 == 1 ? " with='s" + (number - 1) + "'" : "") + "/>").collect(Collectors.joining()));
+
+        assertThat(timeOfCheck(0)).isLessThan(Duration.ofSeconds(5));
+    }
+}

@@ -1,0 +1,77 @@
+package org.quorate.tools.ccs;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.xml.Element;
+import org.quorate.system.Paths;
+import org.quorate.tools.service.EffectText;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Preview;
+
+/**
+ * The predicted effect of a new cluster.conf on the running cluster.
+ *
+ * @param change empty where no cmand answers, or a file cannot be read
+ */
+record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
+    /** The sections without whose change no service and no vote is concerned. */
+    private static final List<String> DECISIVE = List.of("rm", "clusternodes", "cman", "quorumd");
+
+    /** For a dry run. */
+    static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
+        return of(paths, current, next, _ -> new PredictorProcess(paths, PredictorProcess.PATIENT)
+                .preview(Plan.update(next)));
+    }
+
+    /** For an update that goes ahead in any case, and should not wait for a prediction that can tell nothing. */
+    static UpdateEffect beforeUpdate(Paths paths, byte[] current, byte[] next) {
+        return of(paths, current, next, change -> DECISIVE.stream().allMatch(section ->
+                textOf(change.now(), section).equals(textOf(change.next(), section)))
+                ? Preview.unknown("nothing was asked")
+                : PredictorProcess.beforeAction(paths).preview(Plan.update(next)));
+    }
+
+    private static List<Object> textOf(ClusterConfig config, String section) {
+        return config.root().children(section).map(UpdateEffect::content).toList();
+    }
+
+    /** An element without its place in the file. */
+    private static Object content(Element element) {
+        return List.of(element.name(), element.attributes().stream().map(one -> List.of(one.name(), one.value()))
+                .toList(), element.children().stream().map(UpdateEffect::content).toList());
+    }
+
+    private static UpdateEffect of(Paths paths, byte[] current, byte[] next, Function<ClusterChange, Preview> ask) {
+        var change = RunningCluster.change(paths, current, next);
+        var preview = change.map(ask).orElse(Preview.unknown("cmand does not answer on this node"));
+        return new UpdateEffect(change.map(one ->
+                new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview);
+    }
+
+    List<String> notices() {
+        return change.map(ClusterChange::notices).orElse(List.of());
+    }
+
+    List<String> dangers() {
+        return change.map(ClusterChange::dangers).orElse(List.of());
+    }
+
+    /** The lines of a dry run about the services. */
+    List<String> services() {
+        return EffectText.of(preview, this::nameOf);
+    }
+
+    /** The lines about the services that are interrupted. */
+    List<String> warnings() {
+        return EffectText.warnings(preview.services().stream(), this::nameOf);
+    }
+
+    private String nameOf(int id) {
+        return change.flatMap(one -> one.now().node(id)).map(NodeConfig::name).orElse("node " + id);
+    }
+}

@@ -1,0 +1,50 @@
+package org.quorate.tools.cman;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.CmanClient;
+import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.Member;
+import org.quorate.system.Paths;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Question;
+import org.quorate.whatif.Scenario;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Keepers;
+
+/** The warning that {@code cman_tool leave} prints if the other members would lose quorum. */
+public final class LeaveWarning {
+    private LeaveWarning() {}
+
+    /** The line, if there is one. Nothing keeps the node from leaving. */
+    public static Optional<String> of(Paths paths) {
+        try (var cman = CmanClient.connect(paths, "cman_tool")) {
+            var status = cman.status();
+            if (!mayHarm(status)) {
+                return Optional.empty();
+            }
+            var scenario = new Scenario(List.of(status.nodeName()), false, true);
+            return of(PredictorProcess.beforeAction(paths)
+                    .ask(new Question(List.of(scenario), new byte[0], false, true)).predictions().getFirst());
+        } catch (IOException | RefusedException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    /** Every shutdown comes here, so the prediction is made only if others run services and votes are short. */
+    private static boolean mayHarm(CmanReply.Status status) {
+        var epoch = status.present();
+        var others = epoch.members().stream().filter(member -> member.id().number() != status.nodeId()).toList();
+        return epoch.quorate() && others.stream().anyMatch(member -> member.isIn(Keepers.OWNER))
+                && others.stream().mapToInt(Member::votes).sum() < epoch.quorum();
+    }
+
+    private static Optional<String> of(Prediction prediction) {
+        var votes = prediction.votes();
+        return votes.quorate() ? Optional.empty() : Optional.of("Warning: without this node, the cluster loses quorum"
+                + " and stops all services: " + votes.present() + " votes remain, " + votes.needed() + " are needed."
+                + " 'cman_tool leave remove' takes this node's votes away instead.");
+    }
+}
