@@ -26,7 +26,7 @@ record Cell(Trouble trouble, Layout layout) {
 
     /** A fourth cluster at the same time would overload CI's two cores. */
     private boolean isInCi() {
-        return trouble.column() == layout && layout != Layout.ARBITER;
+        return trouble.column() == layout && !layout.hasWatchdogs();
     }
 
     private boolean isNamedBy(String name) {

@@ -21,6 +21,7 @@ import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Sites;
+import org.quorate.systemtest.kit.SlowDisk;
 
 /** Nodes with a power switch, shared storage and one service. Nothing here repairs or restarts anything. */
 final class Cluster implements AutoCloseable {
@@ -46,14 +47,24 @@ final class Cluster implements AutoCloseable {
 
     /** Builds the nodes in an empty folder; they are off. */
     static Cluster build(Layout layout, Path folder) throws IOException {
+        return build(layout, folder, false);
+    }
+
+    /** The same with system disks that {@linkplain SlowDisk can stall}, if that is wanted. */
+    static Cluster build(Layout layout, Path folder, boolean slowDisks) throws IOException {
         Path disks = Files.createDirectory(folder.resolve("disks"));
         String disk = Build.HOME + "/system-tests/src/test/site/ordinary/disk";
         Output.of(COMMAND, List.of("cp", "-a", disk, disks.toString())).text();
         Files.writeString(Files.createDirectories(disks.resolve("disk/etc/cluster")).resolve("cluster.conf"),
                 layout.configuration());
+        if (slowDisks) {
+            SlowDisk.addTo(disks.resolve("disk"));
+        }
         var arbiter = new Arbiter(folder.resolve("arbiter"));
-        if (layout == Layout.ARBITER) {
+        if (layout.hasWatchdogs()) {
             BladeWatchdog.addTo(disks.resolve("disk"));
+        }
+        if (layout == Layout.ARBITER) {
             arbiter.enrol(disks.resolve("disk"));
         }
         return new Cluster(layout, Sites.installed(folder, disks, layout.nodes()), arbiter);
@@ -82,7 +93,7 @@ final class Cluster implements AutoCloseable {
 
     /** A fence device's "off" counts only once fenced has seen it say "on", some seconds after a join. */
     boolean fenceDevicesAreChecked() {
-        return layout == Layout.ARBITER
+        return layout.hasWatchdogs()
                 || nodes().stream().allMatch(node -> NodeFiles.exists(node, "var/lib/cluster/fenced.devices"));
     }
 

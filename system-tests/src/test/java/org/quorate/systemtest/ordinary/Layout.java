@@ -10,7 +10,9 @@ enum Layout {
     DISK(2, "<cman expected_votes='3'/><quorumd device='/san/qdisk'/>"),
     THREE(3, "<cman/>"),
     /** Two links, an arbiter and watchdogs, and no fence device. */
-    ARBITER(2, "<quorumd arbiter='192.168.110.47'/><fence_daemon watchdog='/run/watchdog'/>");
+    ARBITER(2, "<quorumd arbiter='192.168.110.47'/><fence_daemon watchdog='/run/watchdog'/>"),
+    /** Three nodes with watchdogs, and no fence device. */
+    WATCHDOG(3, "<cman/><fence_daemon watchdog='/run/watchdog'/>");
 
     static final String ADDRESS = "192.168.110.100";
 
@@ -30,13 +32,17 @@ enum Layout {
         return this == DISK || this == ARBITER;
     }
 
+    boolean hasWatchdogs() {
+        return this == ARBITER || this == WATCHDOG;
+    }
+
     List<String> daemons() {
         return hasThirdVote() ? List.of("cmand", "dlmd", "ccsd", "fenced", "rgmanager", "qdiskd")
                 : List.of("cmand", "dlmd", "ccsd", "fenced", "rgmanager");
     }
 
     String configuration() {
-        String inside = this == ARBITER ? "<altname name='192.168.100.2%1$d'/>"
+        String inside = this == ARBITER ? "<altname name='192.168.100.2%1$d'/>" : hasWatchdogs() ? ""
                 : "<fence><method name='power'><device name='switch' blade='%1$d'/></method></fence>";
         String members = IntStream.rangeClosed(1, nodes)
                 .mapToObj(("<clusternode name='node%1$d' nodeid='%1$d'>" + inside + "</clusternode>\n")::formatted)

@@ -37,8 +37,6 @@ import org.quorate.systemtest.kit.Needs;
 class OrdinaryTroubleTest {
     private static final Path OUTPUT = Path.of("target", "ordinary-trouble");
     private static final Path TIMES = OUTPUT.resolve("times");
-    /** More would starve two cores, and the watchdogs would fire. */
-    private static final int CLUSTERS_AT_ONCE = 4;
 
     @TempDir
     private Path folder;
@@ -77,7 +75,7 @@ class OrdinaryTroubleTest {
                 return null;
             });
         }
-        try (var threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
+        try (var threads = Executors.newCachedThreadPool()) {
             threads.invokeAll(columns).forEach(column -> failures.add(column::get));
         }
         assertAll(failures);
@@ -86,7 +84,8 @@ class OrdinaryTroubleTest {
     /** Runs and removes cells up to the first that fails. */
     private void runOnFreshCluster(Deque<Cell> waiting) throws IOException {
         Cell cell = waiting.getFirst();
-        try (var cluster = Cluster.build(cell.layout(), Files.createTempDirectory(folder, "cluster"))) {
+        boolean slowDisks = waiting.stream().anyMatch(one -> one.trouble() == Trouble.SLOW);
+        try (var cluster = Cluster.build(cell.layout(), Files.createTempDirectory(folder, "cluster"), slowDisks)) {
             try {
                 cluster.boot();
                 for (; !waiting.isEmpty(); waiting.removeFirst()) {

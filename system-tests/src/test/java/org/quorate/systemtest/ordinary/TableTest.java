@@ -10,17 +10,18 @@ import org.junit.jupiter.api.Test;
 /** The table itself, without a cluster. */
 class TableTest {
     @Test
-    void ciRunsEachRowOnceThatNeedsNoArbiter() {
+    void ciRunsEachRowOnceThatHasNoWatchdogInItsColumn() {
         assertThat(Cell.select("ci")).map(Cell::trouble)
                 .containsExactlyElementsOf(EnumSet.range(Trouble.LINKS, Trouble.POWER));
-        assertThat(Cell.select("all")).hasSize(40);
+        assertThat(Cell.select("all")).hasSize(72);
     }
 
     @Test
     void selectsCellsRowsAndColumns() {
         assertThat(Cell.select("power:two, links")).map(Cell::toString)
-                .containsExactly("links:two", "links:disk", "links:three", "links:arbiter", "power:two");
-        assertThat(Cell.select("disk")).hasSize(9).allMatch(cell -> cell.layout() == Layout.DISK);
+                .containsExactly("links:two", "links:disk", "links:three", "links:arbiter", "links:watchdog",
+                        "power:two");
+        assertThat(Cell.select("disk")).hasSize(14).allMatch(cell -> cell.layout() == Layout.DISK);
         assertThatThrownBy(() -> Cell.select("links,link:two")).hasMessageContaining("'link:two'");
     }
 

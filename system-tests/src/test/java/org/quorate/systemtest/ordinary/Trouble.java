@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.ordinary.Fault.Reboots;
@@ -23,10 +24,15 @@ enum Trouble {
     LINK(Layout.ARBITER),
     VOTE(Layout.ARBITER),
     CUT(Layout.ARBITER),
-    SILENT(Layout.ARBITER);
+    SILENT(Layout.ARBITER),
+    SLOW(Layout.WATCHDOG),
+    SHUTDOWN(Layout.WATCHDOG),
+    ROLLING(Layout.WATCHDOG),
+    /** It comes last, because it leaves a node with another state folder. */
+    VAR(Layout.WATCHDOG);
 
     /** A switch's reboot: more than twice the token timeout. */
-    private static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
+    static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
     private static final Duration INTERFACE_OUTAGE = Duration.ofSeconds(1);
     private static final Duration STORAGE_OUTAGE = Duration.ofSeconds(15);
     /** More than the 4 s after which the quorum disk takes a silent node for dead. */
@@ -66,10 +72,18 @@ enum Trouble {
             case LINK -> layout != Layout.ARBITER ? List.of() : List.of(linkOutage("bond1"), linkOutage("bond0"));
             case VOTE -> layout != Layout.ARBITER ? List.of()
                     : List.of(new Fault("The arbiter is down for 25 s", Reboots.NONE, Trouble::arbiterOutage));
-            case CUT -> layout != Layout.ARBITER ? List.of() : List.of(new Fault("One link of three is broken for 25 s",
-                    Reboots.NONE, Trouble::moveToLastNode, Trouble::cutOneLink));
+            case CUT -> layout == Layout.TWO ? List.of() : List.of(new Fault("One link of three is broken for 25 s",
+                    layout == Layout.ARBITER ? Reboots.NONE : Reboots.PEER, Trouble::moveToLastNode,
+                    Trouble::cutOneLink));
             case SILENT -> layout != Layout.ARBITER ? List.of() : List.of(
                     new Fault("The last node's arbiter is silent for 25 s", Reboots.PEER, Trouble::silenceArbiter));
+            case SLOW -> List.of(new Fault("System disks stall for 25 s", Reboots.NONE, Upkeep::stallDisks));
+            case SHUTDOWN -> List.of(new Fault("All nodes shut down, and start again", Reboots.ALL,
+                    Upkeep::shutDownAll));
+            case ROLLING -> IntStream.range(0, layout.nodes()).mapToObj(index -> new Fault("The nodes reboot in turn",
+                    Reboots.EITHER, (cluster, _) -> Upkeep.reboot(cluster, cluster.nodes().get(index)))).toList();
+            case VAR -> List.of(new Fault("`/var` is read-only", Reboots.OWNER, Upkeep::makeReadOnly),
+                    new Fault("`/var` is full", Reboots.NONE, Upkeep::fill));
         };
     }
 
@@ -207,7 +221,7 @@ enum Trouble {
     }
 
     /** The length of a fault is part of the input; there is no event to await. */
-    private static void lasts(Duration time) {
+    static void lasts(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);

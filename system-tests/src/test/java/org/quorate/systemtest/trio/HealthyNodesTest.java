@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Links;
-import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.BladeWatchdog;
-import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.SlowDisk;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /** Ordinary events on three nodes with only watchdogs. The logs are in {@code target/healthy-nodes}. */
@@ -54,14 +53,11 @@ class HealthyNodesTest {
         BladeWatchdog.require();
         trio = Trio.boot(folder, disk -> {
             BladeWatchdog.addTo(disk);
-            Output.of(Duration.ofSeconds(60), List.of("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-o",
-                    disk.resolve("usr/sbin/slow-disk.so").toString(),
-                    Build.HOME.resolve("system-tests/src/test/site/slow-disk.c").toString())).text();
+            SlowDisk.addTo(disk);
             Files.writeString(disk.resolve("etc/cluster/cluster.conf"), CONF);
             var start = disk.resolve("etc/init.d/cluster.sh");
             Files.writeString(start, Files.readString(start).replace("virsh serve", "[ -e /run/watchdog ] || {"
-                    + " echo /usr/sbin/slow-disk.so > /etc/ld.so.preload; : > /run/watchdog;"
-                    + " blade-watchdog /run/watchdog; }"));
+                    + " : > /run/watchdog; blade-watchdog /run/watchdog; }"));
         });
     }
 
@@ -117,12 +113,12 @@ class HealthyNodesTest {
         int pid = place(1);
         var resets = resets();
 
-        trio.put(2, "/run/disk-stalls", "");
+        trio.put(2, SlowDisk.STALLS, "");
         cluster(3, "stop").join();
         keepsRunning(pid, PAST_A_RESET);
 
         assertThat(trio.at(1, "cman_tool", "status").text()).as("the record has not formed").contains("Nodes: 3");
-        trio.at(2, "rm", "/run/disk-stalls").text();
+        trio.at(2, "rm", SlowDisk.STALLS).text();
         trio.await("it forms", () -> trio.at(1, "cman_tool", "status").text().contains("Nodes: 2"));
         assertThat(resets()).isEqualTo(resets);
         startAgain(3);
