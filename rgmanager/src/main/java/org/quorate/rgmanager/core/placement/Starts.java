@@ -77,8 +77,11 @@ final class Starts {
 
     /** The record of a dependency says started until its failed node is fenced. */
     private Optional<Target> dependency() {
-        if (!new MemberChoice(cluster).dependencyMet(service)) {
-            return Optional.of(new Wait(Reason.DEPENDENCY, reasons.dependency()));
+        var choice = new MemberChoice(cluster);
+        if (!choice.dependencyMet(service)) {
+            // The reason names the dependency's state, and one without autostart is about to be disabled.
+            return Optional.of(choice.decisiveDependency(service).filter(targets::isNotAutomatic).isPresent()
+                    ? new Wait(Reason.BUSY, "") : new Wait(Reason.DEPENDENCY, reasons.dependency()));
         }
         return cluster.policy(service).depend().stream().map(cluster::record)
                 .filter(other -> switch (cluster.presence(other.owner())) {
