@@ -2,7 +2,6 @@ package org.quorate.dlm.core;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -111,8 +110,8 @@ final class RollCall {
         }
         boolean waits = recovery.isQuorate() && recovery.phase() != Recovery.Phase.OUT
                 && recovery.roster().members().size() > 1;
-        connections.awaits(waits && recovery.phase() == Recovery.Phase.HERE ? recovery.awaited().keySet() : Set.of(),
-                now);
+        connections.awaits(waits && recovery.phase() == Recovery.Phase.HERE ? recovery.awaited().keySet()
+                : new TreeSet<>(), now);
         if (waits && !looking) {
             lookLater(now);
         }

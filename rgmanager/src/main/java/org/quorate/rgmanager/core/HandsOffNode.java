@@ -6,7 +6,6 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -155,7 +154,7 @@ final class HandsOffNode {
 
     private boolean isOnOwnDisk() {
         return !writes.isUnderWay(Reservations.attribute(context.self(), own()))
-                && writes.storage().isOnDisks(Set.of(context.self()));
+                && writes.storage().isOnDisks(List.of(context.self()));
     }
 
     private Optional<String> resume() {

@@ -3,7 +3,6 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -93,7 +92,7 @@ final class OrderCalls {
     }
 
     private void setHandsOff(int node, String value) {
-        var nodes = node == 0 ? context.configuration().nodes().keySet() : Set.of(node);
+        var nodes = node == 0 ? context.configuration().nodes().keySet() : List.of(node);
         nodes.forEach(one -> orders.set(OrderNames.handsOff(one), value));
         context.say(Weight.EVENT, (value.equals(OrderNames.YES) ? "hands off " : "hands on ")
                 + (node == 0 ? "all nodes" : context.nameOf(node)) + ", by an administrator's order");

@@ -4,9 +4,6 @@ import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toCollection;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +40,7 @@ public record Reservation(SortedSet<ServiceName> services, SortedSet<String> par
 
     private static Stream<String> after(String prefix, List<String> lines) {
         return lines.stream().filter(line -> line.startsWith(prefix))
-                .map(line -> URLDecoder.decode(line.substring(prefix.length()), StandardCharsets.UTF_8));
+                .map(line -> line.substring(prefix.length()).replace("%0A", "\n").replace("%25", "%"));
     }
 
     /** The stored value, a line for each name; empty for {@link #NONE}. */
@@ -54,7 +51,7 @@ public record Reservation(SortedSet<ServiceName> services, SortedSet<String> par
     }
 
     private static String line(String prefix, String name) {
-        return prefix + URLEncoder.encode(name, StandardCharsets.UTF_8);
+        return prefix + name.replace("%", "%25").replace("\n", "%0A");
     }
 
     /** This one with more names. It is no longer firm if any of them is new. */
