@@ -36,7 +36,10 @@ class CrowdTest {
 
         void begin(Site whole) {
             site = whole;
-            site.world().time().after(CUT, () -> {
+            // A lost message costs up to 0.4 s, and would let the seed decide the result.
+            site.links().worsen(Duration.ZERO, 0);
+            site.agents().taking(Duration.ofMillis(100));
+            site.strike(CUT, () -> {
                 lost.addAll(site.resources().services(LOST));
                 site.node(LOST).machine().powerOff();
             });
@@ -69,8 +72,8 @@ class CrowdTest {
                 .eventually(new EveryServiceRuns()).run(Duration.ofMinutes(2));
         assertThat(notes.restarted).hasSize(lost);
         assertThat(notes.lost).as("services that stayed away").isEmpty();
-        // Agents of the simulator take 0.3 s at most, and all services start at the same time.
-        assertThat(notes.fenced.orElseThrow().until(notes.last)).isLessThan(Duration.ofSeconds(2));
+        // Each survivor makes 200 calls of 50 ms on average, 16 at a time. That alone takes 0.63 s.
+        assertThat(notes.fenced.orElseThrow().until(notes.last)).isLessThan(Duration.ofSeconds(1));
     }
 
     private static byte[] configuration(boolean all) {

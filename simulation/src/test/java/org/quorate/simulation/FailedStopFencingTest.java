@@ -52,7 +52,7 @@ class FailedStopFencingTest {
     void oneNodeIsFencedAndAllServicesRunAgain(String fixture, int central) throws IOException {
         Scenario.always(Simulation.of(1, fixture, conf(fixture, central)), fixture.startsWith("two"))
                 .servicesLeftAlone().eventually(new EveryServiceRuns()).tracedTo(trace)
-                .with(site -> site.world().time().after(Duration.ofSeconds(60), () -> restartWithABrokenStop(site)))
+                .with(site -> site.strike(Duration.ofSeconds(60), () -> restartWithABrokenStop(site)))
                 .run(Duration.ofMinutes(2));
 
         assertThat(fenced).containsExactly("node" + stuck.orElseThrow().number());
@@ -64,7 +64,7 @@ class FailedStopFencingTest {
             var fixture = Scenario.fixture(seed);
             var time = Duration.ofMinutes(Scenario.MINUTES);
             Scenario.of(seed, fixture, conf(fixture, seed % 3 == 0 ? 1 : 0)).tracedTo(trace).with(site -> {
-                site.world().time().after(Duration.ofSeconds(30), () -> site.agents().failing(100, 20));
+                site.strike(Duration.ofSeconds(30), () -> site.agents().failing(100, 20));
                 site.world().time().after(time, () -> site.agents().failing(0, 0));
             }).run(time);
         }

@@ -19,7 +19,7 @@ class FenceMasterTest {
 
     private void run(Consumer<Site> fault) {
         Simulation.of(1, "three-nodes.conf").servicesLeftAlone().tracedTo(trace::add)
-                .with(site -> site.world().time().after(Duration.ofSeconds(60), () -> fault.accept(site)))
+                .with(site -> site.strike(Duration.ofSeconds(60), () -> fault.accept(site)))
                 .run(Duration.ofMinutes(3));
     }
 

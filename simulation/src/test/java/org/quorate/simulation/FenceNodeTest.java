@@ -17,7 +17,7 @@ class FenceNodeTest {
         for (long seed = 1; seed <= 10; seed++) {
             var trace = new ArrayList<String>();
             Scenario.always(Simulation.of(seed, fixture), fixture.startsWith("two")).tracedTo(trace::add)
-                    .with(site -> site.world().time().after(Duration.ofSeconds(60), () -> {
+                    .with(site -> site.strike(Duration.ofSeconds(60), () -> {
                         trace.clear();
                         site.node(new NodeId(by)).fenceManually(site.node(new NodeId(victim)));
                     }))

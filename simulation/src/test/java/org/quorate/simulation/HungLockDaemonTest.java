@@ -45,7 +45,7 @@ class HungLockDaemonTest {
                         spared.add(line);
                     }
                 })
-                .with(site -> site.world().time().after(BEGIN, () -> fault.accept(site))).run(TIME);
+                .with(site -> site.strike(BEGIN, () -> fault.accept(site))).run(TIME);
     }
 
     private static void stop(Site site, int node, Duration lasting) {

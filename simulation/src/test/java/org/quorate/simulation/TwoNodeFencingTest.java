@@ -52,7 +52,7 @@ class TwoNodeFencingTest {
     @EnumSource
     void fencesExactlyOneOfTwoHealthyNodes(Trouble trouble) {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            var cuts = cuts(seed, MINUTE.multipliedBy(5), site -> site.world().time().after(MINUTE, () -> {
+            var cuts = cuts(seed, MINUTE.multipliedBy(5), site -> site.strike(MINUTE, () -> {
                 cut(site);
                 trouble.change.accept(site);
             }));
@@ -67,7 +67,7 @@ class TwoNodeFencingTest {
         // Its cmand hangs before it has said anything, and again after each start.
         var cuts = cuts(1, MINUTE.multipliedBy(12), site -> {
             var two = site.node(TWO).machine();
-            site.world().time().after(Duration.ofSeconds(5), () -> {
+            site.strike(Duration.ofSeconds(5), () -> {
                 cut(site);
                 two.hangs("cmand", Duration.ZERO);
                 List.of(ONE, TWO).forEach(id -> site.node(id).machine().powerOff());
@@ -83,7 +83,7 @@ class TwoNodeFencingTest {
     @Test
     void aNodeWithoutPowerIsNotWaitedFor() {
         var started = new ArrayList<String>();
-        Simulation.of(1, "two-nodes.conf").with(site -> site.world().time().after(Duration.ofSeconds(30), () -> {
+        Simulation.of(1, "two-nodes.conf").with(site -> site.strike(Duration.ofSeconds(30), () -> {
             List.of(ONE, TWO).forEach(id -> site.node(id).machine().powerOff());
             site.node(ONE).machine().powerOn();
         })).tracedTo(started::add).run(MINUTE);

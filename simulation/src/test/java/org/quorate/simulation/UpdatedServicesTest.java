@@ -75,12 +75,11 @@ class UpdatedServicesTest {
         var after = change.startsWith("renamed to ") ? renamed(change.substring("renamed to ".length()))
                 : addressGoesToWeb();
         assertThat(run(Simulation.of(1, "three-nodes.conf").with(site -> {
-            var time = site.world().time();
-            time.after(Duration.ofSeconds(55), () -> {
+            site.strike(Duration.ofSeconds(55), () -> {
                 site.fences().failing(1000);
                 site.world().machine(new NodeId(2)).pause();
             });
-            time.after(Duration.ofSeconds(76), () -> site.update(version(2, after)));
+            site.world().time().after(Duration.ofSeconds(76), () -> site.update(version(2, after)));
         }).eventually(new EveryServiceRuns()), Duration.ofSeconds(90))).isEmpty();
     }
 
@@ -130,10 +129,9 @@ class UpdatedServicesTest {
     @Test
     void aManagerThatHangsHoldsUpTheOthersForALimitedTime() {
         assertThat(run(Simulation.of(1, "three-nodes.conf").servicesLeftAlone().with(site -> {
-            var time = site.world().time();
-            time.after(Duration.ofSeconds(60), () ->
+            site.strike(Duration.ofSeconds(60), () ->
                     site.world().machine(new NodeId(3)).process("rgmanager").orElseThrow().pause());
-            time.after(Duration.ofSeconds(70), () -> site.world().machine(new NodeId(2)).powerOff());
+            site.strike(Duration.ofSeconds(70), () -> site.world().machine(new NodeId(2)).powerOff());
         }).eventually(new EveryServiceRuns()), Duration.ofMinutes(2))).isEmpty();
     }
 }

@@ -35,7 +35,7 @@ class WrongOffTest {
     void aHungNodeIsFencedByTheMethodThatWorks(int level, int from, boolean endsWait, String because) {
         var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(10), site -> {
             site.world().time().after(Duration.ofSeconds(from), () -> site.fences().deny(ONE, level));
-            site.world().time().after(SETTLED, site.node(ONE).machine()::pause);
+            site.strike(SETTLED, site.node(ONE).machine()::pause);
         });
         assertThat(lines.stream().anyMatch(line -> line.contains("node1 is silent, and its fence device says")))
                 .as(because).isEqualTo(endsWait);
@@ -47,7 +47,7 @@ class WrongOffTest {
     void exactlyOneOfTwoSurvivesAPartitionInWhichBothDevicesSayOff() {
         for (long seed = 1; seed <= 10; seed++) {
             var lines = trace(seed, "two-nodes.conf", Duration.ofMinutes(3), site ->
-                    site.world().time().after(SETTLED, () -> {
+                    site.strike(SETTLED, () -> {
                         List.of(ONE, TWO).forEach(node -> site.fences().deny(node, 1));
                         site.links().cut(ONE, TWO);
                         site.links().cut(TWO, ONE);
@@ -61,7 +61,7 @@ class WrongOffTest {
         // Some simulated devices never switch on again, so one seed would prove nothing.
         for (long seed = 1; seed <= 5; seed++) {
             var lines = trace(seed, "three-nodes.conf", SETTLED.plusSeconds(10),
-                    site -> site.world().time().after(SETTLED, () -> site.fences().suspend(ONE)));
+                    site -> site.strike(SETTLED, () -> site.fences().suspend(ONE)));
             assertThat(lines).anyMatch(line -> line.contains("fence node1 success: fenced by method 1"));
         }
     }

@@ -104,6 +104,14 @@ public final class Site {
         return configuration.services().stream().filter(one -> !configuration.replicated().isOwnerless(one)).toList();
     }
 
+    /** Lets a fault happen after that time. It is taken to disturb all nodes, and for good. */
+    public void strike(Duration after, Runnable fault) {
+        world.time().after(after, () -> {
+            world.happened(new WorldEvent.Disturbed(List.of(), world.time().now().plus(Duration.ofDays(1))));
+            fault.run();
+        });
+    }
+
     /** The services of a cluster.conf, by the simulated agents. */
     public ServiceConfiguration servicesOf(ClusterConfig version) {
         return ServiceConfiguration.read(version, rules);
