@@ -25,9 +25,7 @@ public final class Predictor {
 
     /** Runs it. */
     public static void main(String[] args) throws InterruptedException {
-        // Standard output carries the answer, so no log line may go there.
-        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        silenceLog();
         try {
             if (args.length < 1 || args.length > 2 || !args[0].matches("\\d{1,10}")) {
                 throw new IOException("what-if is internal; use 'quorate check --if-down'");
@@ -45,6 +43,12 @@ public final class Predictor {
         }
     }
 
+    /** Standard output carries the answer, so no log line may go there. */
+    static void silenceLog() {
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+    }
+
     private static <T> T input(Class<T> type) throws IOException {
         return PredictorProcess.decode(new String(System.in.readAllBytes(), UTF_8), type);
     }
@@ -54,7 +58,7 @@ public final class Predictor {
         System.exit(PredictorProcess.REFUSED);
     }
 
-    private static Forecast forecast(Question question, ObservationReader reader)
+    static Forecast forecast(Question question, ObservationReader reader)
             throws IOException, InterruptedException {
         var seen = reader.read(question);
         var forecaster = new Forecaster(seen, provided(QuorumModel.class));
@@ -71,7 +75,7 @@ public final class Predictor {
         return findings.stream().anyMatch(Observation::bearsOnPredictions) ? risks(seen.with(findings)) : risks;
     }
 
-    private static Risks risks(Observation seen) throws IOException, InterruptedException {
+    static Risks risks(Observation seen) throws IOException, InterruptedException {
         return new Risks(Readiness.of(seen, provided(QuorumModel.class), services(seen)));
     }
 
@@ -81,7 +85,7 @@ public final class Predictor {
                 : Optional.empty();
     }
 
-    private static Preview preview(Plan plan, ObservationReader reader) throws IOException, InterruptedException {
+    static Preview preview(Plan plan, ObservationReader reader) throws IOException, InterruptedException {
         var seen = reader.read(plan);
         var origin = seen.origin();
         var votes = origin.draft().flatMap(next -> provided(QuorumModel.class)

@@ -33,10 +33,14 @@ command_options() {
             'cman_tool version' | 'cman_tool wait'* | 'cman_tool expected'* | 'cman_tool votes'*)
             file=$files/aot/status.aot ;;
         ccs_test* | ccs_config_dump* | 'ccs_tool query'* | 'ccs_tool ls'*) file=$files/aot/config.aot ;;
+        what-if*) file=$files/aot/what-if.aot ;;
         *) file=$files/aot/tools.aot ;;
     esac
     cache=
-    if [ -n "${QUORATE_TRAINING:-}" ]; then
+    # The programs that a training starts inherit its environment, and must not write the same file.
+    if [ "${name%%-*}" = train ] && [ -n "${QUORATE_CACHE_OUTPUT:-}" ]; then
+        cache=-XX:AOTCacheOutput=$QUORATE_CACHE_OUTPUT
+    elif [ -n "${QUORATE_TRAINING:-}" ]; then
         cache=-Xlog:class+load:file=$QUORATE_TRAINING/$name.$$.classes
     elif cache_is_intact "$file"; then
         cache=-XX:AOTCache=$file

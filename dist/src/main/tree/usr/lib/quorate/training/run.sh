@@ -56,14 +56,17 @@ cat $QUORATE_TRAINING/*.classes | sed -n 's/^.*\] \([^ ]*\) source: .*/\1/p' |
 
 # The commands' caches, while there are daemons to ask: they also remember how the code that runs here was linked.
 cd /var/training || exit
-# train CACHE CLASS-LIST GROUPS
+# train CACHE PROGRAM [ARGUMENT...]
 train() {
+    output=$1 program=$2
+    shift 2
     rm -rf /run/cluster/ccs_test        # so that its first descriptor is 0
-    make_cache "$1" env QUORATE_TRAINING= "QUORATE_JAVA_OPTS=-XX:AOTCacheOutput=$1" /usr/lib/quorate/train-commands "$2" $3
+    make_cache "$output" env QUORATE_TRAINING= "QUORATE_CACHE_OUTPUT=$output" "/usr/lib/quorate/$program" "$@"
 }
-train tools.aot tools.list 'status config'
-train status.aot /dev/null status
-train config.aot /dev/null config
+train tools.aot train-commands tools.list status config
+train status.aot train-commands /dev/null status
+train config.aot train-commands /dev/null config
+train what-if.aot train-what-if
 
 stop
 

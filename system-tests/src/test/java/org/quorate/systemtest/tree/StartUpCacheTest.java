@@ -37,6 +37,15 @@ class StartUpCacheTest {
         assertThatClassesComeFromTheCache(TREE, "config.aot", "org.quorate.tools.CcsTest", "ccs_test", "-V");
     }
 
+    /** A cache that cannot be made fails no build, and only slows its programs down. */
+    @Test
+    void aTrainingThatMadeOneCacheHasMadeAll() {
+        var caches = TREE.resolve("usr/lib/quorate/aot");
+        assumeTrue(Files.exists(caches), "needs start-up caches, which are made where namespaces are allowed");
+        assertThat(List.of("tools.aot", "status.aot", "config.aot", "what-if.aot", "daemons.jsa"))
+                .allMatch(cache -> Files.exists(caches.resolve(cache)));
+    }
+
     @Test
     void eachDaemonUsesTheSharedArchiveAndItsOwnLayer() throws Exception {
         assertThatClassesComeFromTheCache(TREE, "daemons.jsa", "org.quorate.fenced.Fenced", "fenced", "-V");
@@ -75,7 +84,7 @@ class StartUpCacheTest {
     /** Java would run it on any CPU, also on one that lacks its instructions. */
     @Test
     void noCacheHoldsMachineCode() {
-        for (String cache : List.of("tools.aot", "status.aot", "config.aot")) {
+        for (String cache : List.of("tools.aot", "status.aot", "config.aot", "what-if.aot")) {
             assumeTrue(Files.exists(TREE.resolve("usr/lib/quorate/aot").resolve(cache)),
                     "needs start-up caches, which are made where namespaces are allowed");
         }
