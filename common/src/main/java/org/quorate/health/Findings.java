@@ -16,7 +16,7 @@ import org.quorate.wire.internal.Exclusion;
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(exclusion(), daemons(), links(), quorumDisk(),
+        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(),
                 answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 pastFailures())
                 .flatMap(some -> some);
@@ -36,6 +36,11 @@ record Findings(DaemonAnswers answers, long nowMs) {
         return answers.cman().present().members().stream().flatMap(member -> groups.keySet().stream()
                 .filter(daemon -> !member.isIn(groups.get(daemon)))
                 .map(daemon -> ProblemKind.DAEMON_MISSING.ofNode(member.name().name(), daemon)));
+    }
+
+    private Stream<HealthProblem> handsOff() {
+        return answers.nodes().stream().filter(node -> answers.facts().handsOff().contains(node.id()))
+                .map(node -> ProblemKind.HANDS_OFF.ofNode(node.name()));
     }
 
     private Stream<HealthProblem> links() {

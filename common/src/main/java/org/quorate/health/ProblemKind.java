@@ -49,6 +49,9 @@ public enum ProblemKind {
             "Remove the cause, then enable it."),
     NO_PRIMARY(Severity.CRITICAL, "{0} has no primary", "clustat --why {0} says why no replica is promoted."),
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
+    HANDS_OFF(Severity.WARNING, "{0} is hands-off",
+            "Its services are not checked, and do not fail over. When the work is done, run clusvcadm --hands-on -m"
+                    + " {0}."),
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
     NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster",

@@ -5,6 +5,7 @@ public enum Remark {
     NO_QUORUM("The cluster has no quorum."),
     NOT_FENCED("A failed node must be fenced first."),
     FROZEN("It is frozen."),
+    HANDS_OFF("Its node is hands-off."),
     LOCKED("Starts are locked."),
     NOT_STOPPED("It could not be stopped, and may still be running."),
     DEPENDENCY("A service that it depends on does not run."),

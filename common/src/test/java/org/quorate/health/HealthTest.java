@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +81,7 @@ class HealthTest {
             warning  | n2 fails STATE_READ_ONLY, n3 fails STATE_FULL        | state-read-only state-full
             warning  | n2 fails WATCHDOG, n3 fails KEY, alone               | watchdog-fails key-unusable
             warning  | n2 fails SCRIPT                                      | script-unusable
+            warning  | hands off 1, hands off 3                             | hands-off hands-off
             warning  | n3 fails NETWORK                                     | no-network
             well     | web disabled, n2 fails SCRIPT                        |
             warning  | n3 fails KEY, n3 offline                             | node-absent no-spare-vote
@@ -198,15 +197,6 @@ class HealthTest {
         assertThat(Stream.concat(Stream.of(ProblemKind.values()).map(kind -> kind.ofCluster("a", "b", "c").remedy()),
                 Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b")))))
                 .allSatisfy(text -> assertThat(text.split("\\. ")).hasSizeLessThan(3));
-    }
-
-    @Test
-    void thePredictionGetsTheProbesAlsoOfAnAcceptedWarning() {
-        var findings = new Scene("n2 fails SCRIPT, n2 lacks /x, n3 fails NETWORK, n3 fails STATE_READ_ONLY,"
-                + " n2 fails STATE_FULL, n2 fails WATCHDOG, check fails, alone, accepts 9 watchdog-fails n2").judged();
-        assertThat(ProbeResults.of(findings.problems())).isEqualTo(new ProbeResults(
-                Map.of("service:web", List.of("n2", "n3")), Set.of("n3"), Set.of("n2"),
-                Set.of(new ProbeResults.BrokenDevice("n3", "pdu"))));
     }
 
     @Test

@@ -111,7 +111,8 @@ final class Scene {
         var waits = after("waits ").map(words -> (words + " -").split(" ")).map(words -> new ServiceFacts.Wait(
                 "service:" + words[0], ServiceFacts.Reason.valueOf(words[1]),
                 words[2].equals("-") ? "" : "service:" + words[2])).toList();
-        return new ServiceFacts(replicas, ServiceFacts.ofFormer(List.of(explanation())).failures(), waits, List.of());
+        return new ServiceFacts(replicas, ServiceFacts.ofFormer(List.of(explanation())).failures(), waits, List.of(),
+                after("hands off ").map(Integer::valueOf).toList());
     }
 
     private String score(int node) {

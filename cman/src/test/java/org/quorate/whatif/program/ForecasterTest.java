@@ -97,6 +97,9 @@ class ForecasterTest {
             1-    | <cman two_node='1' expected_votes='1'/>   | 2c   | ok 1/1
             11m   | ""                                        | 3    | warning 2/2 NO_METHOD
             ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 3    | ok 2/2
+            ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 23   | critical 1/2
+            ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 23c  | ok 1/1
+            111   | ""                                        | 23c  | critical 1/2
             111   | <quorumd label='q'/>                      | 12   | ok 3/3
             111   | <quorumd label='q'/>                      | 1d   | critical 2/3
             11    | <quorumd arbiter='third'/>                | 2    | ok 2/2

@@ -28,6 +28,9 @@ public interface Voters {
     /** The cluster after these nodes, and perhaps the disk, have failed; before any fencing. */
     Voters without(List<String> nodes, boolean disk);
 
+    /** The cluster after a node has left in order. */
+    Voters left(String node);
+
     /** The cluster once its victims are fenced. */
     Voters fenced();
 }

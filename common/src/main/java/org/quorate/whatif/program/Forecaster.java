@@ -124,7 +124,7 @@ final class Forecaster {
     private Voters inTurn(Scenario scenario) {
         var voters = before.without(List.of(), scenario.disk());
         for (String node : scenario.nodes()) {
-            voters = voters.without(List.of(node), false).fenced();
+            voters = scenario.clean() ? voters.left(node) : voters.without(List.of(node), false).fenced();
         }
         return voters;
     }

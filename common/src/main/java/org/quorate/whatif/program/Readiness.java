@@ -69,12 +69,12 @@ public final class Readiness {
         return prediction.scenario().nodes().getFirst();
     }
 
-    /** Root causes only: quorum, fencing, a freeze and a lock have problems of their own, and dependents follow. */
+    /** Root causes only: quorum, fencing and the orders that hold have problems of their own, and dependents follow. */
     private List<HealthProblem> ofServices(Prediction prediction) {
         var lost = prediction.services().stream().filter(Outcome::goesDown).toList();
         var causes = lost.stream().filter(one -> !one.isFor(Remark.DEPENDENCY)).toList();
         return (causes.isEmpty() ? lost : causes).stream()
-                .filter(one -> !one.isFor(Remark.NO_QUORUM, Remark.FROZEN, Remark.LOCKED)
+                .filter(one -> !one.isFor(Remark.NO_QUORUM, Remark.FROZEN, Remark.HANDS_OFF, Remark.LOCKED)
                         && !(one.is(Fate.WAITS) && !prediction.unfenced().isEmpty()))
                 .map(one -> problem(one, failed(prediction))).toList();
     }

@@ -20,11 +20,12 @@ import org.quorate.api.rgmanager.ServiceState;
  *
  * @param waits of the stopped services; of very many, only the first and those that wait for another service
  * @param tied  the services whose start, stop or move may interrupt another one
+ * @param handsOff the ids of the nodes that are hands-off
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
-        List<ServiceName> tied) {
+        List<ServiceName> tied, List<Integer> handsOff) {
     /** Nothing is known. */
-    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of());
+    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -33,13 +34,14 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         failures = List.copyOf(failures);
         waits = List.copyOf(waits);
         tied = List.copyOf(tied);
+        handsOff = List.copyOf(handsOff);
     }
 
     /** As much as the explanations by an rgmanager of release 0.3.0 tell. */
     public static ServiceFacts ofFormer(List<Explanation> explanations) {
         return new ServiceFacts(List.of(), explanations.stream().flatMap(one -> PastFailure.of(one.record(),
                 one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of(),
-                List.of());
+                List.of(), List.of());
     }
 
     /**

@@ -69,6 +69,8 @@ record Position(boolean runs, String owner, List<String> instances, int node, Op
         var allowed = why.nodes().stream().filter(Explanation.Node::allowed).map(Explanation.Node::id).toList();
         if (record.is(FAILED)) {
             return Remark.NOT_STOPPED;
+        } else if (cluster.isHandsOff(record.owner() == 0 ? record.lastOwner() : record.owner())) {
+            return Remark.HANDS_OFF;
         } else if (record.frozen()) {
             return Remark.FROZEN;
         } else if (why.locked()) {

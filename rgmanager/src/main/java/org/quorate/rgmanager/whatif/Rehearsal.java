@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -48,6 +49,7 @@ final class Rehearsal {
     private final SortedSet<String> scripts = new TreeSet<>();
     private final Timing timing;
     private final StartingState start;
+    private final List<Integer> handsOff;
     private final StandInMembership membership;
     private final StandInLocks locks;
     private final StandInAgents agents;
@@ -68,6 +70,8 @@ final class Rehearsal {
     Rehearsal(ServiceConfiguration configuration, ManagerSnapshot state, int variation) {
         this.configuration = configuration;
         timing = new Timing(variation);
+        handsOff = state.attributes().stream().filter(one -> one.value().equals(OrderNames.YES))
+                .flatMap(one -> OrderNames.nodeOf(one.name()).stream()).toList();
         start = new StartingState(state);
         membership = new StandInMembership(state);
         locks = new StandInLocks(() -> membership.hasVictims() && timing.isMasteredByVictim());
@@ -134,6 +138,10 @@ final class Rehearsal {
         tell(cores.firstKey(), asked);
         settle();
         return reply;
+    }
+
+    boolean isHandsOff(int node) {
+        return handsOff.contains(node);
     }
 
     List<Transition> transitions() {

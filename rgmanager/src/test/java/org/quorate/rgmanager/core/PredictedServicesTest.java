@@ -101,6 +101,7 @@ class PredictedServicesTest {
             first1 require=link                             | -           | moves n3
             only12 needs=memory=6G; only2 needs=memory=4G   | -           | stops NO_NODE; stays n2
             first1; autostart=0                             | freeze      | stops FROZEN; disabled
+            first1; only2                                   | hands off   | stops HANDS_OFF; stays n2
             first1                                          | ban         | moves n3
             first1; only2                                   | lock        | stops LOCKED; stays n2
             first1; only2                                   | maintenance | moves n3; down NO_NODE
@@ -140,6 +141,7 @@ class PredictedServicesTest {
 
     private void prepare(String what, String rm) {
         switch (what) {
+            case "hands off" -> cluster.order(new ServiceOrder.HandsOff(1));
             case "freeze" -> cluster.act(ServiceRequest.FREEZE, "a", 0);
             case "ban" -> cluster.order(new ServiceOrder.Ban(ServiceName.parse("a"), 2, 3600));
             case "lock" -> cluster.ask(new RgRequest.SetLock(true));
@@ -267,7 +269,8 @@ class PredictedServicesTest {
         for (int i = 0; i < records.size(); i++) {
             var record = records.get(i);
             var outcome = outcomes.get(i);
-            assertThat(record.is(STARTED) ? outcome.to().contains("n" + record.owner())
+            // A lost node that was hands-off stays the owner.
+            assertThat(record.is(STARTED) && !lost.contains(record.owner()) ? outcome.to().contains("n" + record.owner())
                     : outcome.to().isEmpty() || outcome.reason().equals(Remark.RACE.text()))
                     .as("%s, but %s; lost %s; %s", outcome, record, lost, about).isTrue();
         }

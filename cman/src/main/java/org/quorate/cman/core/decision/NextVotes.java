@@ -2,7 +2,6 @@ package org.quorate.cman.core.decision;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeName;
@@ -106,7 +105,9 @@ final class NextVotes {
     VoteTable table() {
         if (lent) {
             var last = partition.names().getFirst().name();
-            return new VoteTable(new TreeMap<>(Map.of(last, 1)), disk, spare, last, source);
+            var only = new TreeMap<String, Integer>();
+            only.put(last, 1);
+            return new VoteTable(only, disk, spare, last, source);
         }
         var table = new VoteTable(nodes, disk, spare, "", source);
         boolean tie = partition.isLastNodeStanding() && table.total() % 2 == 0 && !table.hasTwoVotersAtMost();

@@ -58,6 +58,18 @@ record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean 
         return then(reports.without(nodes, disk));
     }
 
+    /** A node whose votes a member with a watchdog needs takes them along in the end, as {@code leave remove} does. */
+    @Override
+    public Voters left(String node) {
+        var plain = without(List.of(node), false).fenced();
+        var leaving = reports.leavingWithVotes(node);
+        boolean needed = votes.quorate() && !plain.votes().quorate()
+                && leaving.stream().anyMatch(other -> !other.name().name().equals(node) && other.risksReset());
+        return !needed ? plain : Decision.of(Admission.of(leaving)).record()
+                .map(handedOver -> then(reports.keeping(handedOver).without(List.of(node), false)).fenced())
+                .orElse(plain);
+    }
+
     @Override
     public Voters fenced() {
         return withoutVictims(_ -> true);
@@ -65,7 +77,8 @@ record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean 
 
     private SupposedCluster withoutVictims(Predicate<Holder> gone) {
         return reports.history().last().map(last -> then(reports.keeping(new VotingRecord(last.number(), last.votes(),
-                last.members(), last.victims().stream().filter(gone.negate()).toList())))).orElse(this);
+                last.members(), last.victims().stream().filter(gone.negate()).toList(), last.watchdogs()))))
+                .orElse(this);
     }
 
     /** Members may have enough votes and still wait, as for nodes that may be running. No failure ends that. */

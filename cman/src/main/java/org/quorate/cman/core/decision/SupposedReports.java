@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.TakeoverState;
@@ -15,6 +16,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.WatchdogConfig;
 
 /**
  * The reports of members that have been running together, and have no news.
@@ -52,18 +54,32 @@ record SupposedReports(ClusterConfig config, int version, List<NodeConfig> membe
 
     /** In the order of their ids. */
     List<NodeReport> all() {
-        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(this::of).toList();
+        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(node -> of(node, List.of())).toList();
     }
 
-    private NodeReport of(NodeConfig node) {
+    /** The same after one member has said goodbye with {@code remove}, while all hold locks. */
+    List<NodeReport> leavingWithVotes(String leaver) {
+        var goodbye = members.stream().filter(node -> node.name().equals(leaver))
+                .map(node -> FailureRecord.unknown(new NodeId(node.id()), new NodeName(leaver)).leave(1, true))
+                .toList();
+        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(node -> of(node, goodbye)).toList();
+    }
+
+    /** A cluster that has just started is supposed to have armed its watchdogs. */
+    private SelfFencing promiseOf(NodeConfig node) {
+        return !history.isBlank() ? history.watchdogOf(new NodeName(node.name())) : WatchdogConfig.of(config)
+                .map(one -> new SelfFencing(one.lease().toMillis(), one.timeout().toMillis())).orElse(SelfFencing.NONE);
+    }
+
+    private NodeReport of(NodeConfig node, List<FailureRecord> goodbyes) {
         var settings = Settings.of(config, node);
         boolean disk = settings.disk().votes() > 0 && withDisk.contains(node.name());
         boolean formed = !history.isBlank();
         var voting = new VotingReport(history, disk, history, settings.forVoting(), List.of(), List.of(),
-                TakeoverState.NONE, List.of(), formed ? 1 : 0, 0, 0, SelfFencing.NONE);
+                TakeoverState.NONE, List.of(), formed ? 1 : 0, 0, 0, promiseOf(node));
         return new NodeReport(new Peer(node.name()), new NodeId(node.id()), new NodeName(node.name()), 1, config.name(),
                 version, settings.expectedVotes(), settings.twoNode(), disk ? settings.disk().votes() : -1, formed,
-                false, formed, 1, 1, List.of(), 1, new TreeMap<>(), List.of(), 1, List.of(), NodeReport.RULES,
-                settings.waitForAll(), voting);
+                !goodbyes.isEmpty(), formed, 1, 1, List.of(), 1, new TreeMap<>(), List.of(), 1, goodbyes,
+                NodeReport.RULES, settings.waitForAll(), voting);
     }
 }
