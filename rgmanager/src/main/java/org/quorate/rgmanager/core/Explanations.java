@@ -91,7 +91,8 @@ final class Explanations {
             case Target.Mark _ -> "";
             case Target.Wait(var reason, var what, _) -> switch (reason) {
                 case REFUSED, RETRY, BUSY -> lacking().or(this::blocker).orElse(what);
-                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, DEPENDENCY, MEMBER, NO_NODE -> what;
+                case DEPENDENCY -> "its dependency: " + what;
+                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, MEMBER, NO_NODE -> what;
             };
         };
     }

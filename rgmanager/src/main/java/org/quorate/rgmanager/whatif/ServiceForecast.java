@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -28,6 +29,9 @@ public final class ServiceForecast {
     private final SortedMap<ServiceName, Position> before;
     private final SortedSet<String> earlierScripts;
     private final KnownFailures failures;
+
+    /** What one rehearsal of a loss ends with. */
+    private record End(Map<ServiceName, Position> positions, SortedSet<String> scripts) {}
 
     /**
      * Prepares the state before the losses.
@@ -55,7 +59,7 @@ public final class ServiceForecast {
         before.replaceAll((service, then) -> then.obstacle().isPresent() && present.containsKey(service)
                 && present.get(service).runs() ? present.get(service) : then);
         configuration = cluster.configuration();
-        state = cluster.snapshot();
+        state = cluster.snapshot().withoutRemoved(configuration::has);
         earlierScripts = cluster.scripts();
     }
 
@@ -65,18 +69,11 @@ public final class ServiceForecast {
         var runs = new ArrayList<Function<ServiceName, Position>>();
         if (loss.quorate()) {
             scripts.addAll(earlierScripts);
-            var lost = ids(loss.nodes());
-            var fenced = lost.stream().filter(node -> !loss.unfenced().contains(configuration.nameOf(node))).toList();
-            for (int variation = 0; variation < variations(loss); variation++) {
-                var cluster = new Rehearsal(configuration, state, variation);
-                failures.plantIn(cluster);
-                if (loss.clean()) {
-                    lost.forEach(cluster::leave);
-                } else {
-                    cluster.lose(lost, variation % 2 == 0 ? fenced : fenced.reversed());
-                }
-                runs.add(Position.allIn(cluster)::get);
-                scripts.addAll(cluster.scripts());
+            // Rehearsals share only what none of them changes.
+            for (var end : IntStream.range(0, variations(loss)).parallel()
+                    .mapToObj(variation -> rehearse(loss, variation)).toList()) {
+                runs.add(end.positions()::get);
+                scripts.addAll(end.scripts());
             }
         } else {
             runs.add(_ -> Position.down(Remark.NO_QUORUM));
@@ -84,6 +81,19 @@ public final class ServiceForecast {
         return before.keySet().stream()
                 .map(service -> outcome(service, runs.stream().map(run -> run.apply(service)).toList(), scripts))
                 .toList();
+    }
+
+    private End rehearse(ServiceModel.Loss loss, int variation) {
+        var lost = ids(loss.nodes());
+        var fenced = lost.stream().filter(node -> !loss.unfenced().contains(configuration.nameOf(node))).toList();
+        var cluster = new Rehearsal(configuration, state, variation);
+        failures.plantIn(cluster);
+        if (loss.clean()) {
+            lost.forEach(cluster::leave);
+        } else {
+            cluster.lose(lost, variation % 2 == 0 ? fenced : fenced.reversed());
+        }
+        return new End(Position.allIn(cluster), cluster.scripts());
     }
 
     /** The unrelated services of one failed node are all placed at one moment, whatever the timing. */

@@ -139,7 +139,8 @@ class PredictionTest {
         assertThat(run("clusvcadm -R app --wait").err()).isEmpty();
         var disable = run("clusvcadm -d db --wait");
         System.out.println(maintenance.err() + disable.err());
-        assertThat(disable.err()).startsWith("Warning: service:app on node3 stops: ").hasLineCount(1);
+        assertThat(disable.err()).startsWith("Warning: service:app on node3 stops: ").hasLineCount(2)
+                .contains("clusvcadm: service:app is stopped, and waits for its dependency: ");
         assertThat(List.of(disable.status(), state("app"))).containsExactly(0, "stopped");
     }
 

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -32,6 +34,13 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
         return new ManagerSnapshot(joinings.keySet().stream().sorted(Comparator.comparing(joinings::get)).toList(),
                 context.silent(), context.victims(), context.records().locked(), context.records().all(),
                 attributesOf(context), context.attributes().isComplete());
+    }
+
+    /** The same without the records of services that cluster.conf no longer has and that no node holds. */
+    public ManagerSnapshot withoutRemoved(Predicate<ServiceName> configured) {
+        return new ManagerSnapshot(managers, silent, victims, locked, records.stream()
+                .filter(one -> one.record().holder() != 0 || configured.test(one.record().name())).toList(),
+                attributes, complete);
     }
 
     /** The scores, rgmanager's own stored values, and 1 or 0 for each other attribute that bears on placement. */
