@@ -12,15 +12,15 @@ final class Upkeep {
 
     private Upkeep() {}
 
-    private static void sh(Blade node, String command) {
-        node.run(Cluster.PATIENCE, "sh", "-ec", command).text();
+    static String sh(Blade node, String command) {
+        return node.run(Cluster.PATIENCE, "sh", "-ec", command).text();
     }
 
-    private static void stop(Blade node) {
+    static void stop(Blade node) {
         sh(node, "/etc/init.d/rgmanager stop; /etc/init.d/cman stop");
     }
 
-    private static void start(Blade node) {
+    static void start(Blade node) {
         sh(node, "/etc/init.d/cman start; /etc/init.d/rgmanager start");
     }
 

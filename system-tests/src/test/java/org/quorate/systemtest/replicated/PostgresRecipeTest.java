@@ -126,6 +126,27 @@ class PostgresRecipeTest {
         }
     }
 
+    @Test
+    void replicasBehindAFirewallAreAWarningAndMaintenanceSaysWhatItStrands(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster", "nft");
+        try (var nodes = new Nodes(folder, "postgres-firewall")) {
+            setUp(nodes);
+            assertThat(nodes.run(1, "quorate check -t 10 --json").out()).containsPattern("\"lagBytes\" ?: ?\\d")
+                    .doesNotContain("replica-unfit");
+
+            nodes.sh(1, "nft 'table ip wall { chain in { type filter hook input priority 0;"
+                    + " iif != lo tcp dport 5432 reject with tcp reset; }; }'");
+            nodes.await("the warning", () -> nodes.run(1, "quorate check -t 10").out()
+                    .contains("No replica of db could take over"));
+            assertThat(nodes.sh(1, "ccs_tool maintenance --dry-run node1 on"))
+                    .contains("Not running afterwards: service:db");
+
+            nodes.sh(1, "nft flush ruleset");
+            nodes.awaitReplicas(SYNCHRONOUS);
+            nodes.await("its end", () -> !nodes.run(1, "quorate check -t 10").out().contains("replica"));
+        }
+    }
+
     private static void setUp(Nodes nodes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {
