@@ -15,6 +15,7 @@ import org.quorate.api.ccs.change.RingSettings;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.cman.core.quorum.Settings;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.network.AltName;
@@ -120,6 +121,7 @@ class TakesEffectTest {
                 config.logging().of("rgmanager"), config.rm(), services.domains().all(), services.triggers().all(),
                 services.recipients(), services.maintained(), services.relations().checks(),
                 Amounts.capacities(config.root()),
+                config.root().children(AcceptedWarning.ELEMENT).map(Element::attributes).toList(),
                 services.fencesAfterFailedStop(ServiceName.parse("a")));
     }
 }

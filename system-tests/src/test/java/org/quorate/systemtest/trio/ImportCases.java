@@ -45,9 +45,9 @@ interface ImportCases extends Cases {
     @Test
     @Order(16)
     default void importedInstancesRunOnlyWhileAnotherServiceHasAPrimary() {
-        String conf = imported(PDU + "<master id='ms'><primitive id='roles' class='ocf' provider='trio' type='Roles'/>"
+        String conf = imported(PDU + "<master id='first'><primitive id='r' class='ocf' provider='trio' type='Roles'/>"
                 + "</master><clone id='c'><primitive id='flag' class='lsb' type='/tmp/flag'/></clone>",
-                "<rsc_order id='o' first='ms' first-action='promote' then='c' then-action='start'/>").text();
+                "<rsc_order id='o' first='first' first-action='promote' then='c' then-action='start'/>").text();
         String services = conf.substring(conf.indexOf("<service "), conf.indexOf("</rm>"));
         for (int node = 1; node <= 3; node++) {
             trio().put(node, "/tmp/flag", "#!/bin/sh\ncase $1 in start) touch $0.up ;; stop) rm -f $0.up ;; esac\n");
@@ -56,13 +56,15 @@ interface ImportCases extends Cases {
         trio().settle();
         trio().update("</rm>", services + "</rm>");
         trio().await("all instances run", () -> flags() == 3);
-        assertThat(trio().state("service:ms-primary")).isEqualTo(trio().state("service:ms")).startsWith("started");
+        assertThat(trio().state("service:first-primary")).startsWith("started")
+                .isEqualTo(trio().state("service:first"));
 
-        assertThat(trio().clusvcadm(1, "-r", "ms", "--wait").status()).isZero();
-        assertThat(trio().state("service:ms-primary")).isEqualTo(trio().state("service:ms")).startsWith("started");
+        assertThat(trio().clusvcadm(1, "-r", "first", "--wait").status()).isZero();
+        assertThat(trio().state("service:first-primary")).startsWith("started")
+                .isEqualTo(trio().state("service:first"));
         trio().await("they run after a switchover", () -> flags() == 3);
 
-        assertThat(trio().clusvcadm(1, "-d", "ms").status()).isZero();
+        assertThat(trio().clusvcadm(1, "-d", "first").status()).isZero();
         trio().await("they stop with the primary", () -> flags() == 0);
         trio().update(services, "");
         trio().settle();

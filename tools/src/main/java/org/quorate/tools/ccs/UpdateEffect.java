@@ -48,7 +48,7 @@ record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
 
     private static UpdateEffect of(Paths paths, byte[] current, byte[] next, Function<ClusterChange, Preview> ask) {
         var change = RunningCluster.change(paths, current, next);
-        var preview = change.map(ask).orElse(Preview.unknown("cmand does not answer on this node"));
+        var preview = change.map(ask).orElse(Preview.unknown("rgmanager does not answer on this node"));
         return new UpdateEffect(change.map(one ->
                 new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview);
     }
