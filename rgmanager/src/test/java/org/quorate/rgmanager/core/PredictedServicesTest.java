@@ -270,7 +270,8 @@ class PredictedServicesTest {
             var record = records.get(i);
             var outcome = outcomes.get(i);
             // A lost node that was hands-off stays the owner.
-            assertThat(record.is(STARTED) && !lost.contains(record.owner()) ? outcome.to().contains("n" + record.owner())
+            assertThat(record.is(STARTED) && !lost.contains(record.owner())
+                    ? outcome.to().contains("n" + record.owner())
                     : outcome.to().isEmpty() || outcome.reason().equals(Remark.RACE.text()))
                     .as("%s, but %s; lost %s; %s", outcome, record, lost, about).isTrue();
         }

@@ -47,7 +47,7 @@ class HiddenFaultsTest {
     private static final String FENCE_AGENT = "/usr/sbin/fence_bladecenter";
     /** An address on a network of its own, and a database whose agent reads its score and its lag from files. */
     private static final String SERVICES = """
-            <service name='front'><ip address='10.99.0.100'/></service>
+            <service name='front' with='shop'><ip address='10.99.0.100'/></service>
             <service name='db' instances='all'><ocf name='db' provider='test' type='Db'/><primary/></service></rm>""";
     private static final String PREPARE = """
             ip link add front type veth peer name cable

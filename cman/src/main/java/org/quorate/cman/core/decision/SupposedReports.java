@@ -54,7 +54,8 @@ record SupposedReports(ClusterConfig config, int version, List<NodeConfig> membe
 
     /** In the order of their ids. */
     List<NodeReport> all() {
-        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(node -> of(node, List.of())).toList();
+        return members.stream().sorted(Comparator.comparingInt(NodeConfig::id)).map(node -> of(node, List.of()))
+                .toList();
     }
 
     /** The same after one member has said goodbye with {@code remove}, while all hold locks. */
