@@ -3,7 +3,18 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { downloaded, inspect, page, request, scenario } from './browser.mjs';
 import { add, answer, box, dialog, fill, heading, open, press, row, see } from './controls.mjs';
-import { addFencing, apply, confirm, enrol, enrolAll, PASSWORD, sh, update } from './console.mjs';
+import {
+  addFencing,
+  apply,
+  confirm,
+  enrol,
+  enrolAll,
+  installScripts,
+  PASSWORD,
+  script,
+  sh,
+  update,
+} from './console.mjs';
 import { offersNoNodeThatCannotTakeTheService, predictsFailures } from './what-if.mjs';
 
 const seat = (number) =>
@@ -312,24 +323,10 @@ async function forgetsAndImportsTheCluster() {
   await see('Services running: 2 of 2');
 }
 
-/** An init script that cannot start, and fails its check, while there is a file beside it. */
-const SCRIPT = `#!/bin/sh
-case $1 in
-  stop) rm -f $0.runs ;;
-  start) test ! -e $0.broken && touch $0.runs ;;
-  status) test ! -e $0.broken && test -e $0.runs || exit 3 ;;
-esac
-`;
 const check = (options = '') => sh(1, `quorate check -t 20 ${options}; echo exit $?`);
 
 async function judgesAsTheCommandDoes() {
-  for (const number of [1, 2])
-    await sh(
-      number,
-      `for f in pair once; do echo ${btoa(SCRIPT)} | base64 -d > /etc/init.d/$f; chmod +x /etc/init.d/$f; done`,
-    );
-  const script = (name) =>
-    `<script name="${name}" file="/etc/init.d/${name}"><action name="status" interval="1"/></script>`;
+  await installScripts([1, 2], 'pair', 'once');
   await sh(1, 'clusvcadm -u');
   await update(
     9,

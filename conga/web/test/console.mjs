@@ -1,7 +1,9 @@
 // Steps that the scenarios with luci share.
-import { request } from './browser.mjs';
-import { answer, dialog, fill, open, press, see } from './controls.mjs';
+import { inspect, page, request } from './browser.mjs';
+import { answer, dialog, fill, heading, open, press, see } from './controls.mjs';
 
+/** Of a luci on the browser's own machine. */
+export const ORIGIN = 'https://127.0.0.1:8084';
 export const PASSWORD = 'correct horse battery';
 export const sh = (machine, line) => request('sh', machine, line);
 
@@ -55,3 +57,46 @@ export async function addFencing(...numbers) {
   await see('Service name');
   await open('Nodes', 'amcluster' + numbers.at(-1));
 }
+
+/** Creates the first user, and imports a running cluster of three. */
+export async function importCluster() {
+  await page.goto(ORIGIN);
+  const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await press('Create and log in');
+  await press('Import a cluster');
+  await enrolAll(1, 2, 3);
+  await press('Import');
+  await heading('All is well');
+}
+
+/** Inspects the page in English and in Chinese. The button may be behind a dialog. */
+export async function inBothLanguages(name, fullPage = false) {
+  for (const [language, other] of [
+    ['en', '中文'],
+    ['zh', 'English'],
+  ]) {
+    await page.locator(`html[lang=${language}]`).waitFor();
+    await inspect(`${name}-${language}`, fullPage);
+    await page.locator('.bar button', { hasText: other }).dispatchEvent('click');
+  }
+}
+
+/** An init script that cannot start, and fails its check, while there is a file beside it. */
+const SCRIPT = `#!/bin/sh
+case $1 in
+  stop) rm -f $0.runs ;;
+  start) test ! -e $0.broken && touch $0.runs ;;
+  status) test ! -e $0.broken && test -e $0.runs || exit 3 ;;
+esac
+`;
+
+export async function installScripts(numbers, ...names) {
+  for (const number of numbers)
+    for (const name of names)
+      await sh(number, `f=/etc/init.d/${name}; echo ${btoa(SCRIPT)} | base64 -d > $f; chmod +x $f`);
+}
+
+/** The resource for one of those scripts. */
+export const script = (name) =>
+  `<script name="${name}" file="/etc/init.d/${name}"><action name="status" interval="1"/></script>`;

@@ -3,27 +3,15 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inspect, page, request, scenario } from './browser.mjs';
 import { answer, dialog, fill, heading, open, press, row, see, settled } from './controls.mjs';
-import { confirm, enrolAll, PASSWORD, sh, update } from './console.mjs';
+import { confirm, importCluster, inBothLanguages, ORIGIN, PASSWORD, sh, update } from './console.mjs';
 
-const ORIGIN = 'https://127.0.0.1:8084';
 const alarm = page.locator('.alarm');
 const xml = page.getByRole('textbox', { name: 'cluster.conf' });
 const delays = {};
+const inspectInBothLanguages = (name) => inBothLanguages('standstills/' + name);
 const buttons = (within) => within.getByRole('button').allInnerTexts();
 const powerSwitch = (number, reachable) =>
   sh(number, `ip route ${reachable ? 'del' : 'add'} unreachable 192.168.110.47`);
-
-/** The button may be behind a dialog. */
-async function inspectInBothLanguages(name) {
-  for (const [language, other] of [
-    ['en', '中文'],
-    ['zh', 'English'],
-  ]) {
-    await page.locator(`html[lang=${language}]`).waitFor();
-    await inspect(`standstills/${name}-${language}`);
-    await page.locator('.bar button', { hasText: other }).dispatchEvent('click');
-  }
-}
 
 /** Measures from a line in a daemon's log until the page has a text. All machines share one clock. */
 async function timed({ machine, daemon, line }, text, cause) {
@@ -49,14 +37,7 @@ async function timed({ machine, daemon, line }, text, cause) {
 }
 
 async function importsTheCluster() {
-  await page.goto(ORIGIN);
-  const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
-  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
-  await press('Create and log in');
-  await press('Import a cluster');
-  await enrolAll(1, 2, 3);
-  await press('Import');
-  await heading('All is well');
+  await importCluster();
   const { problems } = JSON.parse(await sh(1, 'quorate check --json; :'));
   assert.ok(problems.some((one) => one.severity === 'notice'));
   for (const { title } of problems) await see(title);

@@ -122,6 +122,16 @@ class BrowserTest {
     @Test
     @Tag("nightly")
     void consoleEndsStandstillsAndKeepsTypedWork() throws Exception {
+        onARunningCluster("standstills");
+    }
+
+    @Test
+    @Tag("nightly")
+    void consoleShowsReplicasAndAsksBeforeItStrands() throws Exception {
+        onARunningCluster("ties");
+    }
+
+    private void onARunningCluster(String scenario) throws Exception {
         try (var machines = Machines.boot(folder, 3)) {
             for (var machine : machines.all()) {
                 machines.install(Build.TREE, machine);
@@ -132,11 +142,11 @@ class BrowserTest {
                 machines.everywhere("sed -i 's,<cman>.*</cman>,<cman transport=\"udpu\"/>,' /etc/cluster/cluster.conf;"
                         + " for s in ccsd cman fenced rgmanager ricci; do /etc/init.d/$s start || exit; done");
                 machines.sh(machines.machine(1), "id luci || useradd -r luci; /etc/init.d/luci start");
-                Browser.run(machines.machine(1).place(), "standstills.mjs",
+                Browser.run(machines.machine(1).place(), scenario + ".mjs",
                         line -> serve(machines, line.split(" ", 3)));
                 TwoOwners.assertNone(machines.twice());
             } finally {
-                machines.report(Browser.PICTURES.resolve("standstills"));
+                machines.report(Browser.PICTURES.resolve(scenario));
             }
         }
     }
