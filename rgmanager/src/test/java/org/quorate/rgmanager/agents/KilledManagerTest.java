@@ -27,7 +27,8 @@ import org.quorate.system.Paths;
  */
 @Tag("system")
 class KilledManagerTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    /** The daemon starts without a cache of its classes or of the agents' metadata, beside other tests. */
+    private static final Duration SOON = Duration.ofSeconds(90);
     private static final String SERVER = """
             #!/bin/sh
             echo $1 >> ROOT/calls
@@ -87,6 +88,7 @@ class KilledManagerTest {
     void remove() throws Exception {
         if (daemon != null) {
             daemon.destroyForcibly().waitFor();
+            System.out.print(Files.readString(root.resolve("daemon.log")));
         }
         if (node != null) {
             node.sh("[ ! -e " + root + "/server.pid ] || kill $(cat " + root + "/server.pid) || :");
