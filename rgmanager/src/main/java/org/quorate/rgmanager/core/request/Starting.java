@@ -53,13 +53,21 @@ final class Starting {
     }
 
     private RequestStep startIfFit(ServiceRequest asked, boolean chosen) {
-        if (asked != RESTART && asked != START_RECOVER) {
+        boolean mayMove = asked == RESTART || asked == START_RECOVER;
+        if (!mayMove) {
             Score score = context.cluster().score(context.name(), context.self(), context.cluster().online());
             if (chosen ? score == Score.ILLEGAL : score != Score.BEST) {
                 return Answer.because(ServiceResult.FAILURE,
                         context.reasons().mayNotRun(context.self(), context.cluster().online()));
             }
-        } else if (context.isForbiddenHere()) {
+        }
+        // This comes before the search for another member, which starts what it is told to.
+        if (!context.choice().dependencyMet(context.name())) {
+            var refused = Answer.because(ServiceResult.DEPENDENCY, context.reasons().dependency());
+            return asked == START_RECOVER
+                    ? new RequestStep.Because(refused.why(), () -> context.stopEnded(STOPPED, () -> refused)) : refused;
+        }
+        if (mayMove && context.isForbiddenHere()) {
             // RHCS starts it here all the same. Who restarts what is stopped need not know where it may run.
             return elsewhere(context.reasons().mayNotRun(context.self(), context.cluster().online()));
         }
@@ -67,11 +75,6 @@ final class Starting {
         if (taken.isPresent()) {
             return context.record().frozen() ? Answer.because(ServiceResult.FROZEN, context.reasons().frozen())
                     : elsewhere(taken.get());
-        }
-        if (!context.choice().dependencyMet(context.name())) {
-            var refused = Answer.because(ServiceResult.DEPENDENCY, context.reasons().dependency());
-            return asked == START_RECOVER
-                    ? new RequestStep.Because(refused.why(), () -> context.stopEnded(STOPPED, () -> refused)) : refused;
         }
         return startHere(asked, answer -> switch (answer.result()) {
             case SUCCESS -> context.record().is(STARTED) ? context.runsHere() : answer;
