@@ -7,9 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
@@ -78,6 +81,20 @@ final class HandsOffScenario {
 
     private static void endPauses(FaultContext scene) {
         give(scene, new ServiceOrder.HandsOn(0, false));
+        restartOutdatedMail(scene);
         scene.site().world().time().after(ROUND, () -> endPauses(scene));
+    }
+
+    /** A service that was frozen during an update keeps its old address until an administrator restarts it. */
+    private static void restartOutdatedMail(FaultContext scene) {
+        var site = scene.site();
+        var mail = ServiceName.parse("mail");
+        for (var node : site.nodes()) {
+            if (site.resources().resources(node.machine().id(), mail.text())
+                    .contains("ip:10.1.1." + site.present().version())) {
+                node.rgmanager().ifPresent(manager ->
+                        new Administrator(scene, false).order(manager, ServiceRequest.RESTART, mail));
+            }
+        }
     }
 }

@@ -340,7 +340,10 @@ public final class SimulatedNode {
         stopDaemons();
         machine.process("init").ifPresent(init -> {
             waitFor(init, () -> !running("cmand"), () -> init.at(now().plus(pause), this::startAgain));
-            init.at(now().plus(LONGEST_STOP).plus(pause), this::reboot);
+            init.at(now().plus(LONGEST_STOP).plus(pause), () -> {
+                site.world().happened(new WorldEvent.Disturbed(List.of(machine.id()), now()));
+                reboot();
+            });
         });
     }
 

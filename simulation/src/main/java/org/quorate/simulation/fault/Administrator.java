@@ -149,7 +149,8 @@ public final class Administrator {
         }
     }
 
-    private void order(Rgmanager manager, ServiceRequest request, ServiceName service) {
+    /** Gives an order without a target. */
+    public void order(Rgmanager manager, ServiceRequest request, ServiceName service) {
         scene.site().world().trace().say("caretaker", request.words() + " " + service);
         order(manager, request, service, 0);
     }
