@@ -28,9 +28,11 @@ async function asksBeforeItStrandsTheFollower() {
   assert.ok(await dialog.isVisible());
   assert.match(await state('pair'), /started/);
   await answer({ 'I accept that these services go down: app': true }, 'Disable');
-  await sh(1, 'clusvcadm --wait');
-  assert.match(await state('app'), /stopped/);
+  await open('Services');
+  await row(/app.*stopped/);
+  await row(/pair.*disabled/);
   await sh(1, 'clusvcadm -e pair --wait');
+  await open('Services', 'pair');
 }
 
 async function showsThatNoReplicaCanTakeOver() {
