@@ -249,7 +249,9 @@ function Dependencies({ element }: { element: Tree }) {
 
 function Reasons({ why, service }: { why: Explanation; service: string }) {
   const isUnfit = (node: string) =>
-    live.value?.status.instances.some((one) => one.service === service && one.node === node && instanceTone(one));
+    live.value?.status.instances.some(
+      (one) => one.service === service && one.node === node && (one.state === 'failed' || instanceTone(one)),
+    );
   return (
     <>
       {why.waitsFor && (
