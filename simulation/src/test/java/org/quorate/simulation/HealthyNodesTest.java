@@ -71,6 +71,25 @@ class HealthyNodesTest {
         });
     }
 
+    @ParameterizedTest(name = "the disk of node {0}")
+    @ValueSource(ints = {1, 2})
+    void oneOfTwoLeavesInOrderThoughADiskStalls(int stalled) {
+        Script.play(Simulation.text("two-nodes.conf"), script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.site().world().watch(event -> {
+                if (event instanceof WorldEvent.EpochInstalled(_, var epoch)) {
+                    assertThat(epoch.victims()).isEmpty();
+                }
+            });
+            script.node(stalled).cmand().orElseThrow().stallWrites(STALL);
+            stop(script, 2);
+            awaitOff(script, 2);
+            script.runFor(90);
+            assertThat(script.isStarted(WEB, 1)).isTrue();
+        });
+    }
+
     @Test
     void aNodeWhoseLeaseEndsStopsItsServicesThoughTheExchangeIsStuck() {
         Script.play(WatchdogScenario.cluster(1, THREE), script -> {

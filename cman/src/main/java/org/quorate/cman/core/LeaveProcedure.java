@@ -29,6 +29,9 @@ import org.quorate.time.Moment;
  * <p>A loss of quorum resets a member with a watchdog whose services stop slowly. So a node whose votes such a member
  * needs stays as a voter for a while, and then takes them along. Doing that at once would make every shutdown of the
  * whole cluster end in a record from which only its last node can start again.
+ *
+ * <p>It also stays while a slow disk holds up a record that lets the others go on without its votes. They would
+ * otherwise have to take over, and fence it.
  */
 final class LeaveProcedure {
     /** After which it goes even if not all have heard it; who has not takes it for failed, which is safe. */
@@ -210,12 +213,12 @@ final class LeaveProcedure {
         }
         // The others may not have installed yet what sets this node free.
         return stayed ? List.of(awaitPeers(now)) : List.of(
-                new MembershipEffect.Warn(ShortList.ofNodes(needing) + " would lose quorum, and may then be reset: this"
-                        + " node stays for up to " + STAY.toSeconds() + " s, and then takes its votes along"),
+                new MembershipEffect.Warn(ShortList.ofNodes(needing) + " would lose quorum: this node stays"
+                        + " for up to " + STAY.toSeconds() + " s, and then takes its votes along"),
                 new WakeAt(now.plus(STAY), new MembershipEvent.StayOverdue()));
     }
 
-    /** The members that risk a reset if all go who have said goodbye. */
+    /** The members that risk a reset, or a takeover, if all go now who have said goodbye. */
     private List<String> needing() {
         var nodes = me.agreement().filter(_ -> me.hasRecord()).map(Agreement::nodes).orElse(List.of());
         var rest = nodes.stream().filter(node -> !me.knowledge().knowsCleanLeave(node.start())).toList();
@@ -224,8 +227,12 @@ final class LeaveProcedure {
         // If the present record could not do without these votes, no later one will.
         boolean offered = nodes.stream().anyMatch(node -> node.peer().equals(me.self().peer()) && node.standings()
                 .stream().anyMatch(own -> own.name().equals(node.name()) && own.removed() && node.saidGoodbye()));
-        return offered || me.voting().history().all().allMatch(record -> record.votes().isMajority(names, withDisk))
-                ? List.of() : rest.stream().filter(NodeReport::risksReset).map(node -> node.name().name()).toList();
+        var history = me.voting().history();
+        if (offered || history.all().allMatch(record -> record.votes().isMajority(names, withDisk))) {
+            return List.of();
+        }
+        boolean freedSoon = history.pending().stream().anyMatch(record -> record.votes().isMajority(names, withDisk));
+        return rest.stream().filter(node -> freedSoon || node.risksReset()).map(node -> node.name().name()).toList();
     }
 
     private List<MembershipEffect> leave() {
