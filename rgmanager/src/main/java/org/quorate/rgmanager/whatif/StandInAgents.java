@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ResourceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentExit;
@@ -51,14 +53,15 @@ final class StandInAgents {
         }
     }
 
-    /** A service does not start on a node. */
+    /** A service, or one of its instances, does not start on a node. */
     void fail(int node, String service) {
         failing.add(new Located(node, service));
     }
 
     /** A service starts on all nodes again. */
     void mend(ServiceName service) {
-        failing.removeIf(one -> one.name().equals(service.text()));
+        failing.removeIf(one -> one.name().equals(service.text())
+                || one.name().equals(ReplicatedServices.instance(service, one.node()).text()));
     }
 
     List<Call> calls() {
@@ -98,7 +101,8 @@ final class StandInAgents {
                 running.add(resource);
                 note.accept(ResourceChange.Deed.START);
                 var service = configuration.replicated().serviceOf(call.service());
-                return failing.contains(new Located(node, service.text())) ? 1 : 0;
+                return Stream.of(service, call.service())
+                        .anyMatch(unit -> failing.contains(new Located(node, unit.text()))) ? 1 : 0;
             }
             case "stop" -> {
                 promoted.remove(resource);
