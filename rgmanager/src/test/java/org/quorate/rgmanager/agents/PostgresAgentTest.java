@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.PostgresNodes.Node;
 
 /** The {@code postgres} agent on real servers. */
@@ -68,6 +70,35 @@ class PostgresAgentTest {
         cluster.awaitSynchronous(a, c);
         cluster.checkUntil(() -> a.rows().equals("1 2"));
         assertThat(a.log()).contains("rewinding").doesNotContain("cloning");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"select pg_wal_replay_pause()", "alter system set recovery_min_apply_delay = '1h'"})
+    void anElectionEndsAPauseOrDelayOfTheReplay(String statement) throws IOException {
+        create(2, "on").form();
+        b.sql(statement);
+        b.sql("select pg_reload_conf()");
+        a.sql("insert into t values (1)");
+        a.cutPower();
+
+        cluster.checkUntil(() -> b.note().equals("ready to be promoted"));
+        cluster.promote(b);
+        assertThat(b.rows()).isEqualTo("1");
+    }
+
+    @Test
+    void aRecoveryTargetThatARestoreHasLeftPromotesNoReplica() throws IOException {
+        create(2, "on").form();
+        b.sql("alter system set recovery_target_name = 'restored'");
+        b.sql("alter system set recovery_target_action = 'promote'");
+        b.succeeds("stop");
+        b.succeeds("start");
+        cluster.awaitSynchronous(b);
+        a.sql("select pg_create_restore_point('restored')");
+        a.sql("insert into t values (1)");
+
+        cluster.checkUntil(() -> b.rows().equals("1"));
+        assertThat(b.sql("select pg_is_in_recovery()")).isEqualTo("t");
     }
 
     @Test
