@@ -2,39 +2,24 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.demo.site.Output;
-import org.quorate.systemtest.kit.Needs;
 
 /** {@code quorate check} and the status commands on three nodes, as root and as another user. */
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
-class CheckTest {
-    @TempDir
-    private static Path folder;
-    private static Cluster cluster;
-    private static int version = 1;
-
-    @BeforeAll
-    static void boot() throws IOException {
-        Needs.packagedFenceAgent();
-        Needs.programs("bindfs", "arping");
-        Needs.namespaces(false);
-        cluster = Cluster.build(Layout.THREE, folder);
-        cluster.boot();
+class CheckTest extends OneCluster {
+    CheckTest() {
+        super(Layout.THREE, "check");
     }
 
     @AfterEach
@@ -42,38 +27,20 @@ class CheckTest {
         cluster.awaitWell();
     }
 
-    @AfterAll
-    static void close() throws IOException {
-        try (var closing = cluster) {
-            if (closing != null) {
-                closing.report(Path.of("target", "check"));
-            }
-        }
-    }
-
-    private static Blade owner() {
-        return cluster.owner().orElseThrow();
-    }
-
-    private static Blade spare() {
+    private Blade spare() {
         return cluster.others(owner()).getLast();
     }
 
-    private static String sh(Blade node, String command) {
-        return node.run("sh", "-ec", command).text();
+    private void change(String from, String to) {
+        update(Layout.THREE.configuration().replace(from, to), "");
     }
 
-    private static void update(String from, String to) {
-        sh(cluster.nodes().getFirst(), "cat > /tmp/new.conf <<'END'\n" + Layout.THREE.configuration().replace(from, to)
-                .replace("config_version=\"1", "config_version=\"" + ++version) + "END\nccs_tool update /tmp/new.conf");
-    }
-
-    private static void restore() {
-        update("", "");
+    private void restore() {
+        change("", "");
     }
 
     /** Both users get the problem, and root this cause. */
-    private static void reports(Blade node, int status, String title, String cause) {
+    private void reports(Blade node, int status, String title, String cause) {
         await().atMost(Duration.ofSeconds(40)).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             var root = node.run("quorate", "check");
             assertThat(root.out()).contains(title, cause);
@@ -83,7 +50,7 @@ class CheckTest {
         });
     }
 
-    private static void checksInTime(Blade node) {
+    private void checksInTime(Blade node) {
         long start = System.nanoTime();
         String verdict = Cluster.asNobody(node, "quorate check").out().lines().findFirst().orElseThrow();
         var taken = Duration.ofNanos(System.nanoTime() - start);
@@ -104,7 +71,7 @@ class CheckTest {
                 "fence_tool leave", "ccs_config_dump")) {
             assertThat(Cluster.asNobody(owner(), command).status()).as(command).isNotZero();
         }
-        cluster.nodes().forEach(CheckTest::checksInTime);
+        cluster.nodes().forEach(this::checksInTime);
     }
 
     @Test
@@ -135,7 +102,7 @@ class CheckTest {
 
     @Test
     void twoNodesOnOneOutletAreAWarning() {
-        update("blade='2'", "blade='1'");
+        change("blade='2'", "blade='1'");
         reports(owner(), 1, "The fence settings have a mistake", "node2");
         restore();
     }
@@ -145,7 +112,7 @@ class CheckTest {
         cluster.nodes().forEach(node -> sh(node, """
                 printf '#!/bin/sh\\n[ $1 != status ] || { echo login hunter2 >&2; exit 1; }\\n' > /etc/once
                 chmod +x /etc/once"""));
-        update("</rm>", "<service name='once' recovery='disable'><script name='once' file='/etc/once'>"
+        change("</rm>", "<service name='once' recovery='disable'><script name='once' file='/etc/once'>"
                 + "<action name='status' interval='1'/></script></service></rm>");
         reports(spare(), 2, "once failed, and the cluster disabled it", "hunter2");
         assertThat(Cluster.asNobody(spare(), "quorate check --json; clustat --why once").out())
@@ -156,7 +123,7 @@ class CheckTest {
     /** The wrong password keeps the node that is cut off alive. */
     @Test
     void everyMemberSaysWhyFencingFailsAndAMinorityKnowsNothing() {
-        update("PASSW0RD\"", "wrong\" login_timeout=\"1\" shell_timeout=\"1\"");
+        change("PASSW0RD\"", "wrong\" login_timeout=\"1\" shell_timeout=\"1\"");
         Blade lost = cluster.nodes().getLast();
         reports(lost, 1, "Fence device switch could not fence node3", "Cause: ");
         lost.links(Links.NONE);

@@ -3,30 +3,27 @@ package org.quorate.systemtest.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
-import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
@@ -39,12 +36,13 @@ import org.quorate.systemtest.kit.TwoOwners;
 @Tag("alone")
 @Tag("nightly")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class HiddenFaultsTest {
+class HiddenFaultsTest extends OneCluster {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String JOB = "/etc/init.d/job";
     private static final String STATE = "/var/lib/cluster";
     private static final String KEY = "/etc/cluster/authkey";
-    private static final String FENCE_AGENT = "/usr/sbin/fence_bladecenter";
+    /** That of fence-agents, and the suite's own, which would stand in for it. */
+    private static final String FENCE_AGENT = "/usr/sbin/fence_bladecenter /usr/share/quorate/fence/fence_bladecenter";
     /** An address on a network of its own, and a database whose agent reads its score and its lag from files. */
     private static final String SERVICES = """
             <service name='front' with='shop'><ip address='10.99.0.100'/></service>
@@ -71,10 +69,9 @@ class HiddenFaultsTest {
             END
             chmod +x Db""";
 
-    @TempDir
-    private static Path folder;
-    private static Cluster cluster;
-    private static int version = 1;
+    HiddenFaultsTest() {
+        super(Layout.THREE, "hidden-faults");
+    }
 
     /** A row: what is wrong, the kind of problem that names it, and how to plant and to repair it. */
     record Fault(String what, String kind, Runnable plant, Runnable repair) {
@@ -85,49 +82,24 @@ class HiddenFaultsTest {
     }
 
     @BeforeAll
-    static void boot() throws IOException {
-        Needs.packagedFenceAgent();
-        Needs.programs("bindfs", "arping");
-        Needs.namespaces(false);
-        cluster = Cluster.build(Layout.THREE, folder);
-        cluster.boot();
+    void addServices() {
         // Where the kernel refuses an overlay, a node has this machine's own folder.
         assumeTrue(cluster.nodes().stream().allMatch(node -> node.run("sh", "-c", "for d in /etc /usr; do"
                 + " findmnt -no SOURCE -T $d; done").text().lines().allMatch(node.name()::equals)), "needs overlayfs");
         cluster.nodes().forEach(node -> sh(node, PREPARE));
-        update("", "");
+        change("", "");
         awaitWell();
     }
 
-    @AfterAll
-    static void close() throws IOException {
-        try (var closing = cluster) {
-            if (closing != null) {
-                closing.report(Path.of("target", "hidden-faults"));
-            }
-        }
-    }
-
-    private static Blade owner() {
-        return cluster.owner().orElseThrow();
-    }
-
-    private static String sh(Blade node, String command) {
-        return node.run(LIMIT, "sh", "-ec", command).text();
-    }
-
-    private static void onStandbys(String command) {
+    private void onStandbys(String command) {
         cluster.others(owner()).forEach(node -> sh(node, command));
     }
 
-    private static void update(String from, String to) {
-        sh(cluster.nodes().getFirst(), "cat > /tmp/new.conf <<'END'\n" + Layout.THREE.configuration()
-                .replace("</rm>", SERVICES).replaceAll(from, to)
-                .replace("config_version=\"1", "config_version=\"" + ++version)
-                + "END\nccs_tool update --force /tmp/new.conf");
+    private void change(String from, String to) {
+        update(Layout.THREE.configuration().replace("</rm>", SERVICES).replaceAll(from, to), "--force");
     }
 
-    private static JsonNode check(String options) {
+    private JsonNode check(String options) {
         var output = owner().run(LIMIT, "sh", "-c", "quorate check --json " + options);
         try {
             return new ObjectMapper().readTree(output.out());
@@ -136,12 +108,12 @@ class HiddenFaultsTest {
         }
     }
 
-    private static void eventually(ThrowingRunnable assertion) {
+    private void eventually(ThrowingRunnable assertion) {
         await().pollInSameThread().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(40)).untilAsserted(assertion);
     }
 
     /** A repaired fence device stays a problem until its next test. */
-    private static void awaitWell() {
+    private void awaitWell() {
         eventually(() -> {
             var report = check("-t 10");
             report = report.findValuesAsText("kind").stream().anyMatch(kind -> kind.matches("fence-.*|wrong-plug"))
@@ -150,39 +122,40 @@ class HiddenFaultsTest {
         });
     }
 
-    private static Fault standbys(String what, String kind, String plant, String repair) {
+    private Fault standbys(String what, String kind, String plant, String repair) {
         return new Fault(what, kind, () -> onStandbys(plant), () -> onStandbys(repair));
     }
 
     /** A command makes another file of this one, which it finds in $f. */
-    private static Fault file(String what, String kind, String file, String change) {
+    private Fault file(String what, String kind, String file, String change) {
         return standbys(what, kind, "f=$(realpath " + file + "); echo $f > /run/changed; cp -p $f /run/kept; " + change,
                 "f=$(cat /run/changed); cp -p /run/kept $f.kept; mv $f.kept $f");
     }
 
-    /** A system's file is covered with a changed copy, which the command finds in $f. */
-    private static Fault program(String what, String kind, String file, String change) {
-        return standbys(what, kind, "p=$(realpath " + file + "); echo $p > /run/changed; f=/etc/cover; cp -p $p $f; "
-                + change + "; mount --bind $f $p", "umount -l $(cat /run/changed); rm /etc/cover");
+    /** A system's files are covered with a changed copy of the first, which the command finds in $f. */
+    private Fault program(String what, String kind, String files, String change) {
+        return standbys(what, kind, "set -- $(realpath " + files + "); echo $* > /run/changed; f=/etc/cover;"
+                + " cp -p $1 $f; " + change + "; for p; do mount --bind $f $p; done",
+                "umount -l $(cat /run/changed); rm /etc/cover");
     }
 
-    private static Fault setting(String what, String kind, String from, String to) {
-        return new Fault(what, kind, () -> update(from, to), () -> update("", ""));
+    private Fault setting(String what, String kind, String from, String to) {
+        return new Fault(what, kind, () -> change(from, to), () -> change("", ""));
     }
 
-    private static Fault order(String what, String kind, String give, String withdraw) {
+    private Fault order(String what, String kind, String give, String withdraw) {
         return new Fault(what, kind, () -> sh(owner(), give), () -> sh(owner(), withdraw));
     }
 
-    private static String remount(String path, String option) {
+    private String remount(String path, String option) {
         return "mount --bind %1$s %1$s; mount -o remount,bind,%2$s %1$s".formatted(path, option);
     }
 
-    private static String fill(String path) {
+    private String fill(String path) {
         return "mount -t tmpfs -o size=4k full %1$s; head -c 4096 /dev/zero > %1$s/filler".formatted(path);
     }
 
-    private static List<Fault> named() {
+    private List<Fault> named() {
         return List.of(
                 standbys("`/var/lib/cluster` is read-only", "state-read-only", remount(STATE, "ro"), "umount " + STATE),
                 standbys("The voting record cannot be replaced", "state-read-only",
@@ -231,7 +204,7 @@ class HiddenFaultsTest {
                         () -> cluster.nodes().forEach(node -> sh(node, "rm -f /run/db.score"))));
     }
 
-    private static List<Fault> harmless() {
+    private List<Fault> harmless() {
         return List.of(standbys("`/var/log/cluster` is full", "", fill("/var/log/cluster"), ""),
                 standbys("`/tmp` is read-only", "", remount("/tmp", "ro"), ""),
                 standbys("`arping` is not executable", "", "mount --bind /dev/null $(command -v arping)", ""),
@@ -239,11 +212,11 @@ class HiddenFaultsTest {
                         "cd " + STATE + "; rm -f fenced.devices rgmanager-agents.cache", ""));
     }
 
-    private static List<Blade> replicas() {
+    private List<Blade> replicas() {
         return cluster.nodes().stream().filter(node -> sh(node, "cat /run/db").equals("0")).toList();
     }
 
-    static Stream<Fault> chosen() {
+    Stream<Fault> chosen() {
         var wanted = Pattern.compile(System.getProperty("quorate.faults", ""));
         return named().stream().filter(fault -> wanted.matcher(fault.what()).find());
     }
@@ -305,7 +278,6 @@ class HiddenFaultsTest {
         eventually(() -> assertThat(Cluster.asNobody(cluster.others(owner()).getLast(), "quorate check -t 10").text())
                 .startsWith("OK: ").contains("accepted: db failed a short while ago", ": a drill"));
         sh(owner(), "quorate accept --withdraw service-recovered");
-        version += 2;
         assertThat(check("-t 10").get("verdict").asText()).isEqualTo("warning");
         sh(owner(), "clusvcadm -Z db; clusvcadm -U db");
     }

@@ -2,95 +2,62 @@ package org.quorate.systemtest.ordinary;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.rgmanager.RgClient;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.system.Paths;
-import org.quorate.systemtest.kit.Needs;
 
 /** The verdict and the warnings of the commands on three nodes, and what the cluster then does. */
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
-class PredictionTest {
+class PredictionTest extends OneCluster {
     private static final String ONLY_3 = """
             <failoverdomains><failoverdomain name='only3' restricted='1'><failoverdomainnode name='node3'/>
             </failoverdomain></failoverdomains>""";
 
-    @TempDir
-    private static Path folder;
-    private static Cluster cluster;
-    private static int version = 1;
-
-    @BeforeAll
-    static void boot() throws IOException {
-        Needs.packagedFenceAgent();
-        Needs.programs("bindfs", "arping");
-        Needs.namespaces(false);
-        cluster = Cluster.build(Layout.THREE, folder);
-        cluster.boot();
+    PredictionTest() {
+        super(Layout.THREE, "prediction");
     }
 
     @AfterEach
     void isWellAgain() {
-        update("", "");
+        add("", "");
         cluster.awaitWell();
     }
 
-    @AfterAll
-    static void close() throws IOException {
-        try (var closing = cluster) {
-            if (closing != null) {
-                closing.report(Path.of("target", "prediction"));
-            }
-        }
-    }
-
-    private static String sh(Blade node, String command) {
-        return node.run("sh", "-ec", command).text();
-    }
-
-    private static Blade first() {
+    private Blade first() {
         return cluster.nodes().getFirst();
     }
 
     /** Applies the layout with further content in {@code <rm>}, and waits until the cluster has settled. */
-    private static Output update(String options, String more) {
-        put(Layout.THREE.configuration().replace("</rm>", more + "</rm>")
-                .replace("config_version=\"1", "config_version=\"" + (version += 10)));
+    private Output add(String options, String more) {
+        draft(Layout.THREE.configuration().replace("</rm>", more + "</rm>"));
         var output = run("ccs_tool update " + options + " /tmp/new.conf");
         assertThat(output.status()).as("%s", output).isZero();
         assertThat(run("clusvcadm --wait").status()).isZero();
         return output;
     }
 
-    private static void put(String conf) {
-        sh(first(), "cat > /tmp/new.conf <<'END'\n" + conf + "END");
-    }
-
-    private static Output run(String command) {
+    private Output run(String command) {
         return first().run(Cluster.PATIENCE, "sh", "-c", command);
     }
 
-    private static String state(String service) {
+    private String state(String service) {
         return sh(first(), "clustat -x -s " + service + " || :").replaceFirst("(?s).*state_str=\"(\\w+)\".*", "$1");
     }
 
-    private static Duration timeOfCheck(int status) {
+    private Duration timeOfCheck(int status) {
         long start = System.nanoTime();
         var output = run("quorate check -t 5");
         var taken = Duration.ofNanos(System.nanoTime() - start);
@@ -101,7 +68,7 @@ class PredictionTest {
 
     @Test
     void threeServicesApartOnThreeNodesAreAWarning() {
-        update("", "<service name='b' apart='shop'/><service name='c' apart='shop b'/>");
+        add("", "<service name='b' apart='shop'/><service name='c' apart='shop b'/>");
 
         assertThat(run("quorate check -t 5").out()).startsWith("WARNING: ")
                 .contains("b would not come back if node", "c would not come back if node", "No node can take it.");
@@ -110,18 +77,15 @@ class PredictionTest {
 
     @Test
     void aWatchdogThatNoNodeHasFencesNobody() {
-        put(Layout.THREE.configuration().replaceAll("(?s)<fence>.*?</fence>", "")
-                .replace("<rm", "<fence_daemon watchdog='/dev/watchdog7'/><rm")
-                .replace("config_version=\"1", "config_version=\"" + (version += 10)));
-        sh(first(), "ccs_tool update /tmp/new.conf");
-
+        update(Layout.THREE.configuration().replaceAll("(?s)<fence>.*?</fence>", "")
+                .replace("<rm", "<fence_daemon watchdog='/dev/watchdog7'/><rm"), "");
         assertThat(run("quorate check -t 5").out()).contains("node1 cannot be fenced", "node3 cannot be fenced");
     }
 
     @Test
     void ordersAndUpdatesWarnOfWhatTheyStrandAndSucceed() throws Exception {
         String services = ONLY_3 + "<service name='db' domain='only3'/><service name='app' with='db'/>";
-        update("", services);
+        add("", services);
         assertThat(run("quorate check -t 5").out()).contains("db has no second node").doesNotContain("app");
 
         assertThat(run("ccs_tool maintenance --dry-run node3 on").out())
@@ -147,15 +111,15 @@ class PredictionTest {
     @Test
     void theDryRunNamesWhatStandsOnARestartedClone() {
         String services = "<service name='proxy' instances='all' nfslock='%d'/><service name='front' with='proxy'/>";
-        update("", services.formatted(0));
+        add("", services.formatted(0));
 
-        assertThat(update("--dry-run", services.formatted(1)).out())
+        assertThat(add("--dry-run", services.formatted(1)).out())
                 .contains("Interrupted: service:proxy, service:front\n");
     }
 
     @Test
     void aThousandServicesAreCheckedWithinFiveSeconds() {
-        update("", IntStream.range(0, 1000).mapToObj(number -> "<service name='s" + number + "'"
+        add("", IntStream.range(0, 1000).mapToObj(number -> "<service name='s" + number + "'"
                 + (number % 10 == 1 ? " with='s" + (number - 1) + "'" : "") + "/>").collect(Collectors.joining()));
 
         assertThat(timeOfCheck(0)).isLessThan(Duration.ofSeconds(5));

@@ -28,9 +28,10 @@ final class Upkeep {
     static void stallDisks(Cluster cluster, Blade owner) {
         Blade leaver = cluster.others(owner).getLast();
         cluster.others(leaver).forEach(node -> sh(node, ": > " + SlowDisk.STALLS));
-        stop(leaver);
+        var leave = CompletableFuture.runAsync(() -> stop(leaver), Thread::startVirtualThread);
         Trouble.lasts(Trouble.SWITCH_OUTAGE);
         cluster.others(leaver).forEach(node -> sh(node, "rm " + SlowDisk.STALLS));
+        leave.join();
         cluster.awaitProblem("node-absent");
         start(leaver);
     }

@@ -1,6 +1,8 @@
 package org.quorate.systemtest.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.PAGE;
+import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,14 +22,11 @@ import org.quorate.systemtest.kit.Page;
 @Tag("installed")
 @Tag("nightly")
 class PostgresRecipeTest {
-    private static final String PAGE = "postgresql.md";
-    private static final String SYNCHRONOUS = " .*\\bsynchronous, lag";
-
     @Test
     void switchesOverAndFailsOverWithoutLosingACommit(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres")) {
-            setUp(nodes);
+            PostgresRecipe.setUp(nodes);
             var running = Page.of(PAGE).section("Running it");
             nodes.await("the page's clustat", () -> running.getFirst().isShownIn(nodes.clustat()));
             try (var commits = new Commits(nodes)) {
@@ -49,7 +48,7 @@ class PostgresRecipeTest {
     void staleReplicasWaitForThePrimaryThatCommittedAlone(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-stale")) {
-            setUp(nodes);
+            PostgresRecipe.setUp(nodes);
             try (var commits = new Commits(nodes)) {
                 commits.pauseDuring(() -> nodes.sh(3, "/etc/init.d/rgmanager stop"));
                 commits.pauseDuring(nodes.blade(2)::powerOff);
@@ -72,7 +71,7 @@ class PostgresRecipeTest {
     void losesNoCommitWhenReplicasOrAllNodesGoTogether(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-together")) {
-            setUp(nodes);
+            PostgresRecipe.setUp(nodes);
             try (var commits = new Commits(nodes)) {
                 commits.pauseDuring(() -> List.of(2, 3).parallelStream()
                         .forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager stop")));
@@ -94,7 +93,7 @@ class PostgresRecipeTest {
     void handsOffKeepsTheServersRunningAndTheirRoles(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-hands-off")) {
-            setUp(nodes);
+            PostgresRecipe.setUp(nodes);
             var started = "head -n 3 /var/lib/postgresql/15/main/postmaster.pid";
             var servers = Nodes.ALL.stream().map(node -> nodes.sh(node, started)).toList();
             try (var commits = new Commits(nodes)) {
@@ -124,40 +123,6 @@ class PostgresRecipeTest {
                 commits.assertNoneLost();
             }
         }
-    }
-
-    @Test
-    void replicasBehindAFirewallAreAWarningAndMaintenanceSaysWhatItStrands(@TempDir Path folder) throws IOException {
-        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster", "nft");
-        try (var nodes = new Nodes(folder, "postgres-firewall")) {
-            setUp(nodes);
-            assertThat(nodes.run(1, "quorate check -t 10 --json").out()).containsPattern("\"lagBytes\" ?: ?\\d")
-                    .doesNotContain("replica-unfit");
-
-            nodes.sh(1, "nft 'table ip wall { chain in { type filter hook input priority 0;"
-                    + " iif != lo tcp dport 5432 reject with tcp reset; }; }'");
-            nodes.await("the warning", () -> nodes.run(1, "quorate check -t 10").out()
-                    .contains("No replica of db could take over"));
-            assertThat(nodes.sh(1, "ccs_tool maintenance --dry-run node1 on"))
-                    .contains("Not running afterwards: service:db");
-
-            nodes.sh(1, "nft flush ruleset");
-            nodes.awaitReplicas(SYNCHRONOUS);
-            nodes.await("its end", () -> !nodes.run(1, "quorate check -t 10").out().contains("replica"));
-        }
-    }
-
-    private static void setUp(Nodes nodes) throws IOException {
-        nodes.awaitBoot();
-        for (var command : Page.of(PAGE).section("Setting it up")) {
-            var where = command.where().equals("all") ? Nodes.ALL : List.of(command.node());
-            where.forEach(node -> nodes.sh(node, command.line()));
-        }
-        Nodes.ALL.forEach(node -> nodes.sh(node,
-                "echo 'host all postgres 192.168.100.0/24 trust' >> /etc/postgresql/15/main/pg_hba.conf"));
-        nodes.addService(Page.of(PAGE).block("xml"));
-        assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
-        nodes.sh(1, "psql -h " + Nodes.ADDRESS + " -U postgres -c 'create table t (i int)'");
     }
 
     private static void killServer(Nodes nodes, Commits commits) {

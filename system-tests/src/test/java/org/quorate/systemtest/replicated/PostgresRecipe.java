@@ -1,0 +1,30 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.quorate.systemtest.kit.Page;
+
+/** The database of docs/postgresql.md, with an empty table for {@link Commits}. */
+final class PostgresRecipe {
+    static final String PAGE = "postgresql.md";
+    /** A replica's row in clustat, after its role. */
+    static final String SYNCHRONOUS = " .*\\bsynchronous, lag";
+
+    private PostgresRecipe() {}
+
+    /** Follows the page, and waits until node1 is the primary of two replicas. */
+    static void setUp(Nodes nodes) throws IOException {
+        nodes.awaitBoot();
+        for (var command : Page.of(PAGE).section("Setting it up")) {
+            var where = command.where().equals("all") ? Nodes.ALL : List.of(command.node());
+            where.forEach(node -> nodes.sh(node, command.line()));
+        }
+        Nodes.ALL.forEach(node -> nodes.sh(node,
+                "echo 'host all postgres 192.168.100.0/24 trust' >> /etc/postgresql/15/main/pg_hba.conf"));
+        nodes.addService(Page.of(PAGE).block("xml"));
+        assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
+        nodes.sh(1, "psql -h " + Nodes.ADDRESS + " -U postgres -c 'create table t (i int)'");
+    }
+}
