@@ -6,7 +6,10 @@ import static org.quorate.simulation.fault.Administrator.give;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -16,6 +19,7 @@ import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Nodes are put hands-off, and their daemons restart under the services. All other faults and updates go on. */
 final class HandsOffScenario {
@@ -29,12 +33,18 @@ final class HandsOffScenario {
             </rm>""";
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration ROUND = Duration.ofSeconds(10);
+    private static final ServiceName MAIL = ServiceName.parse("mail");
+
+    /** The nodes on which mail has been frozen since it last started there. */
+    private final Set<NodeId> frozenOn = new TreeSet<>();
 
     private HandsOffScenario() {}
 
     static Simulation of(long seed) {
+        var scenario = new HandsOffScenario();
         return Scenario.checked(seed, " --hands-off", conf(seed, 1)).faults(Faults.all())
-                .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), HandsOffScenario::pause), edits(seed)))
+                .with(site -> site.world().watch(scenario::followMail))
+                .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), scenario::pause), edits(seed)))
                 .eventually(HandsOffScenario::notRunning);
     }
 
@@ -60,7 +70,7 @@ final class HandsOffScenario {
     }
 
     /** The administrator does not wait for one step before the next. */
-    private static void pause(FaultContext scene) {
+    private void pause(FaultContext scene) {
         var chance = scene.chance();
         var time = scene.site().world().time();
         var all = scene.site().nodes();
@@ -79,21 +89,30 @@ final class HandsOffScenario {
         time.at(scene.end(), () -> endPauses(scene));
     }
 
-    private static void endPauses(FaultContext scene) {
+    private void endPauses(FaultContext scene) {
         give(scene, new ServiceOrder.HandsOn(0, false));
         restartOutdatedMail(scene);
         scene.site().world().time().after(ROUND, () -> endPauses(scene));
     }
 
+    private void followMail(WorldEvent event) {
+        if (event instanceof WorldEvent.ResourceStarted(var node, var service, _) && service.equals(MAIL.text())) {
+            frozenOn.remove(node);
+        } else if (event instanceof WorldEvent.OwnRecordsChanged(var node, var records)
+                && records.stream().anyMatch(record -> record.name().equals(MAIL) && record.frozen())) {
+            frozenOn.add(node);
+        }
+    }
+
     /** A service that was frozen during an update keeps its old address until an administrator restarts it. */
-    private static void restartOutdatedMail(FaultContext scene) {
+    private void restartOutdatedMail(FaultContext scene) {
         var site = scene.site();
-        var mail = ServiceName.parse("mail");
         for (var node : site.nodes()) {
-            if (site.resources().resources(node.machine().id(), mail.text())
+            var id = node.machine().id();
+            if (frozenOn.contains(id) && site.resources().resources(id, MAIL.text())
                     .contains("ip:10.1.1." + site.present().version())) {
                 node.rgmanager().ifPresent(manager ->
-                        new Administrator(scene, false).order(manager, ServiceRequest.RESTART, mail));
+                        new Administrator(scene, false).order(manager, ServiceRequest.RESTART, MAIL));
             }
         }
     }

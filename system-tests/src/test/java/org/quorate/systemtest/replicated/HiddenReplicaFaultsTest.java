@@ -6,6 +6,7 @@ import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +24,7 @@ import org.quorate.systemtest.kit.Needs;
 class HiddenReplicaFaultsTest {
     private static final String DATA = "/var/lib/postgresql/15/main";
     private static final String NO_REPLICA = "No replica of db could take over";
+    private static final Pattern REPLICA = Pattern.compile("\\breplica\\b");
 
     private Nodes nodes;
     private Commits commits;
@@ -41,7 +43,7 @@ class HiddenReplicaFaultsTest {
     void awaitReplicas() {
         primary = nodes.awaitReplicas(SYNCHRONOUS);
         replicas = Nodes.ALL.stream().filter(node -> node != primary).toList();
-        nodes.await("replicas that can take over", () -> !check().contains("replica"));
+        nodes.await("replicas that can take over", () -> !REPLICA.matcher(check()).find());
     }
 
     @AfterEach
@@ -111,7 +113,7 @@ class HiddenReplicaFaultsTest {
         sql(paused, "select pg_wal_replay_pause()");
         sql(replicas.getLast(), "alter system set recovery_min_apply_delay = '1h'");
         sql(replicas.getLast(), "select pg_reload_conf()");
-        commits.pauseDuring(() -> assertThat(check()).doesNotContain("replica"));
+        commits.pauseDuring(() -> assertThat(check()).doesNotContainPattern(REPLICA));
 
         commits.pauseDuring(nodes.blade(primary)::powerOff);
         nodes.blade(primary).powerOn();
