@@ -23,8 +23,9 @@ record Arbiter(Path folder) {
 
     void start(Station host) {
         try {
-            host.start("sh", "-c", "echo $$ > $0/pid; QUORATE_ROOT=$0 exec $1 serve >> $0/log 2>&1", folder.toString(),
-                    PROGRAM);
+            // The shell stays: nsenter would stop together with its child, and nobody would wake it.
+            host.start("sh", "-c", "QUORATE_ROOT=$0 $1 serve >> $0/log 2>&1 & echo $! > $0/pid; wait",
+                    folder.toString(), PROGRAM);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
