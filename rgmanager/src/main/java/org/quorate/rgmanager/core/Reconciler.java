@@ -132,7 +132,7 @@ final class Reconciler {
         boolean acts = actor(record) == context.self();
         boolean marks = !runs && steward() == context.self();
         if (targets.hasPreferences(service)) {
-            boolean owed = runs ? !(targets.of(service) instanceof Target.Stay)
+            boolean owed = runs ? isMoveOwed(targets.of(service), acts)
                     : record.is(STARTING) || !record.is(DISABLED, FAILED) && targets.isDue(service);
             if (owed) {
                 tracks.of(service).postpone(targets.ranking(service), runs ? record.owner() : 0);
@@ -152,6 +152,14 @@ final class Reconciler {
             case Target due when acts -> carryOut(service, due);
             case Target _ -> { }
         }
+    }
+
+    /**
+     * A move that nothing hinders is left to the member that acts. If that makes none, it has heard of an update and of
+     * a newcomer in another order, and its judgement counts.
+     */
+    private static boolean isMoveOwed(Target target, boolean acts) {
+        return !(target instanceof Target.Stay) && (acts || !(target instanceof Target.Move));
     }
 
     /**

@@ -74,6 +74,25 @@ class ReconcilerTest {
     }
 
     @Test
+    void aMemberThatGotAnUpdateBeforeANodeJoinedAnnouncesNoMoveOfItsOwn() {
+        start("a");
+        cluster.act(RELOCATE, "a", 2);
+        var next = text("a domain='first'");
+        cluster.world.node(3).tell(new ServicesEvent.Configured(
+                Fixture.configuration(2, 3, central ? "central_processing='1'" : "", next)));
+        cluster.world.crashManager(cluster.world.node(1));
+        cluster.pass(1);
+        cluster.world.startManager(cluster.world.node(1));
+        cluster.pass(20);
+        cluster.update(next);
+        cluster.pass(20);
+
+        // Central processing looks at every service after an update.
+        assertNodes("a", central ? 1 : 2);
+        assertThat(cluster.why("a").waitsFor()).isEmpty();
+    }
+
+    @Test
     void failbackThatWasLockedIsMadeAfterTheUnlock() {
         start("a domain='first'");
         maintain(1);
