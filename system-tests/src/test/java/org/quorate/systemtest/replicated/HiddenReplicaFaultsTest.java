@@ -98,7 +98,7 @@ class HiddenReplicaFaultsTest {
         var postmaster = nodes.sh(primary, "head -n 1 " + DATA + "/postmaster.pid");
         nodes.sh(primary, "kill -s STOP " + postmaster);
         try {
-            nodes.await("the warning", () -> check().matches("(?s).*(check of db|db failed|service:db).*"));
+            nodes.await("the warning", () -> check().contains("The instance of db on node" + primary + " has failed"));
         } finally {
             nodes.run(primary, "kill -s CONT " + postmaster);
         }
