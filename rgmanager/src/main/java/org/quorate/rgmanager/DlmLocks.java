@@ -25,6 +25,7 @@ import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
@@ -276,7 +277,7 @@ final class DlmLocks implements ServiceLocks {
     /** A recovery holds unlocks up. If dlmd were stopped meanwhile, this node would count as failed and be fenced. */
     private void awaitUnlocks() {
         CompletableFuture.allOf(unlocking.toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+                .completeOnTimeout(null, ServicesEffect.End.LONGEST_UNLOCK.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     /** Nothing of it is used here any more: this node may leave the cluster. */

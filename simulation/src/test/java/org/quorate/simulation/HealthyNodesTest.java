@@ -71,6 +71,27 @@ class HealthyNodesTest {
         });
     }
 
+    /** Where node 1 was the lock's master, the unlock of node 2 waits for the next epoch, and so for the disk. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {9, 10, 11, 12})
+    void theOwnerAndItsHeirLeaveInOrderWhileADiskStalls(long seed) {
+        Script.play(WatchdogScenario.cluster(seed, THREE), script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.place(WEB, 1);
+            script.node(3).cmand().orElseThrow().stallWrites(STALL);
+            script.place(WEB, 2);
+            stop(script, 1);
+            script.await("its dlmd has ended", () -> script.node(1).machine().process("dlmd").isEmpty());
+            stop(script, 2);
+            script.await("its rgmanager has ended", 100, () -> script.node(2).rgmanager().isEmpty());
+            script.runFor(1);
+            assertThat(script.node(2).holdsState()).as("whether a stop of dlmd would get it fenced").isFalse();
+            awaitOff(script, 1, 2);
+            assertNoResets(script);
+        });
+    }
+
     @ParameterizedTest(name = "the disk of node {0}")
     @ValueSource(ints = {1, 2})
     void oneOfTwoLeavesInOrderThoughADiskStalls(int stalled) {

@@ -40,7 +40,6 @@ public final class Rgmanager {
     public static final String REMEMBERED = "rgmanager.state";
 
     private static final String ATTRIBUTES = "rgmanager.attributes";
-    private static final Duration LONGEST_UNLOCK = Duration.ofSeconds(30);
     private static final String DECLARED_GONE = "is disabled though its agents could not stop it";
 
     private final SimulatedNode node;
@@ -314,7 +313,7 @@ public final class Rgmanager {
                     cman.tell(new CmanRequest.ReportServices(0));
                 }
                 ended = true;
-                process.at(node.now().plus(LONGEST_UNLOCK), this::exit);
+                process.at(node.now().plus(ServicesEffect.End.LONGEST_UNLOCK), this::exit);
                 locks.awaitUnlocks(this::exit);
             }
         }

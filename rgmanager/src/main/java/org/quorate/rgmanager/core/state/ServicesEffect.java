@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core.state;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -322,6 +323,9 @@ public sealed interface ServicesEffect {
      * @param allStopped whether nothing can run here that needs a lock; the node may then rejoin without a reboot
      */
     record End(boolean inOrder, boolean allStopped, String why) implements ServicesEffect {
+        /** How long the last unlocks may take. They wait for an epoch, and that up to 60 s for a member's disk. */
+        public static final Duration LONGEST_UNLOCK = Duration.ofSeconds(75);
+
         @Override
         public String line() {
             return why;
