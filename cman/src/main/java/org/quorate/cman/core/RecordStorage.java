@@ -78,9 +78,9 @@ final class RecordStorage {
         return current().isPresent();
     }
 
-    /** Whether storing has held up the next epoch for long. */
+    /** Whether storing has held up the next epoch for long. That stays so while a further round is under way. */
     boolean isStalled(Moment now) {
-        return isBusy() && firstBegun.filter(begun -> begun.plus(STALL).isBefore(now)).isPresent();
+        return firstBegun.filter(begun -> begun.plus(STALL).isBefore(now)).isPresent();
     }
 
     private Optional<Attempt> current() {
