@@ -137,6 +137,26 @@ class HealthyNodesTest {
     }
 
     @Test
+    void aNodeThatHasJustBootedSucceedsTheArbitersMaster() {
+        var conf = selfFencing(QuorumDiskScenario.withArbiter(Simulation.text("three-nodes.conf")));
+        play(conf, 2, script -> {
+            IntStream.of(1, 3).forEach(id -> stop(script, id));
+            awaitOff(script, 1, 3);
+            script.runFor(30);
+            script.start(1);
+            script.site().world().watch(event -> {
+                if (event instanceof WorldEvent.EpochInstalled(var node, var epoch) && node.number() == 1) {
+                    assertThat(epoch.quorate()).as("the heir's quorum").isTrue();
+                }
+            });
+            stop(script, 2);
+            awaitOff(script, 2);
+            script.runFor(30);
+            assertThat(script.isStarted(WEB, 1)).isTrue();
+        });
+    }
+
+    @Test
     void anyMajorityStartsAgainAfterAShutdownOfAll() {
         play(THREE, 1, script -> {
             IntStream.of(2, 3).forEach(id -> stop(script, id));

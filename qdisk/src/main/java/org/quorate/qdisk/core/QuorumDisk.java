@@ -341,7 +341,9 @@ public final class QuorumDisk {
         }
         boolean lost = arbitration.nextInTurn().isPresent() || peers.master().map(StatusBlock::granted)
                 .filter(granted -> !granted.isEmpty() && !granted.overlaps(network(now).partition())).isPresent();
-        effects.add(leases.withoutVotes(state == DiskState.RUNNING && !lost ? cycles.deadline() : now));
+        // Services may come to a node within seconds of its boot, just before the master shuts down.
+        boolean standsBy = (state == DiskState.RUNNING || state == DiskState.INITIALIZING) && !lost;
+        effects.add(leases.withoutVotes(standsBy ? cycles.deadline() : now));
     }
 
     private void stop(Moment now, List<QdiskEffect> effects) {
