@@ -179,6 +179,11 @@ public final class Rgmanager {
                 copy && Reservations.in(copy).of(holder.number()).services().contains(new ServiceName(service)));
     }
 
+    /** Whether this node's disk has a copy of the stored attributes. */
+    public boolean hasCopy() {
+        return node.machine().disk().containsKey(ATTRIBUTES);
+    }
+
     /** An agent writes a node attribute. */
     void write(NodeAttribute attribute, Consumer<Boolean> written) {
         call(Optional.of(attribute), answer -> written.accept(answer.written()));

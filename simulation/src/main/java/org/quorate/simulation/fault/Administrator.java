@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -133,9 +134,19 @@ public final class Administrator {
                 if (reply instanceof RgReply.Instances(var instances)) {
                     instances.stream().filter(one -> one.state().equals("failed"))
                             .forEach(one -> order(manager, ServiceRequest.CONVALESCE, one.service(), one.node()));
+                    instances.stream().filter(_ -> awaitsNodeWithoutCopy()).map(Instance::service).distinct()
+                            .forEach(service -> order(manager, ServiceRequest.FORCE, service));
                 }
             });
         });
+    }
+
+    /** A known limit: a node that failed before its first write looks like one that has lost its file. */
+    private boolean awaitsNodeWithoutCopy() {
+        var managers = scene.site().nodes().stream().flatMap(node -> node.rgmanager().stream())
+                .filter(manager -> manager.records().isPresent()).toList();
+        return managers.size() == scene.site().nodes().size() && managers.stream().anyMatch(Rgmanager::hasCopy)
+                && !managers.stream().allMatch(Rgmanager::hasCopy);
     }
 
     private void tidy(Rgmanager manager, ServiceRecord record) {

@@ -49,7 +49,7 @@ public record Promotion(ClusterState cluster, ServiceName service) {
         String names = (absent.isEmpty() ? missed : absent).stream().map(cluster::nameOf)
                 .collect(Collectors.joining(" or "));
         return Optional.of(absent.isEmpty()
-                ? names + " may have newer data, but has lost its stored attributes; choose a node and " + force
+                ? names + " may have newer data, but has no stored attributes; choose a node and " + force
                 : names + " may have newer data; wait until its rgmanager has joined, or " + force);
     }
 
