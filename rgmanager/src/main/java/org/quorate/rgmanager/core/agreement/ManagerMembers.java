@@ -24,7 +24,7 @@ public final class ManagerMembers {
     private final NodeId self;
     /** Victims of {@link #epoch} that were fenced since it began; cleared with each epoch. */
     private final SortedSet<Integer> settled = new TreeSet<>();
-    /** Managers that announced their shutdown; dropped with the first epoch that they are not in. */
+    /** Managers that announced their shutdown; dropped with the first epoch that lacks that joining. */
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
@@ -51,9 +51,9 @@ public final class ManagerMembers {
         var joined = new TreeMap<Integer, Long>();
         epoch.members().stream().filter(m -> m.isIn(GROUP))
                 .forEach(m -> joined.put(m.id().number(), m.groups().get(GROUP)));
+        exiting.removeIf(node -> !joined.containsKey(node) || !joined.get(node).equals(managers.get(node)));
         managers = Collections.unmodifiableSortedMap(joined);
         settled.clear();
-        exiting.removeIf(node -> !takesPart(node));
     }
 
     /** A victim is none any more. */

@@ -133,7 +133,11 @@ public final class PeerCalls {
 
     private void askOrEnd(long id) {
         var question = open.get(id);
-        if (context.members().managers().containsKey(question.ask().to())) {
+        if (question.ask().joining() != context.members().joining()) {
+            // The first epoch of a restarted manager can still have the joining of the one before.
+            open.remove(id);
+            question.then().accept(new Answer(ServiceResult.NO_NODE, 0, "this rgmanager has joined anew"));
+        } else if (context.members().managers().containsKey(question.ask().to())) {
             context.tell(question.ask());
         } else {
             open.remove(id);
