@@ -58,6 +58,9 @@ public final class HealthyNodesGoOn implements Invariant {
         settle();
         if (happening instanceof WorldEvent.Disturbed(var nodes, var until)) {
             disturb(nodes.isEmpty() ? List.copyOf(healthy) : nodes, until);
+        } else if (happening instanceof WorldEvent.AgentFailed(var node, _, _, var action) && action.equals("stop")) {
+            // A slow agent fails long after the fault that has doomed it.
+            disturb(List.of(node), now());
         } else if (happening instanceof WorldEvent.CmandStarted(var node, _)) {
             epochs.put(node, Epoch.NONE);
         } else if (happening instanceof WorldEvent.SaidGoodbye(var node)) {

@@ -60,11 +60,13 @@ public final class OneQuorum implements Invariant {
     }
 
     /**
-     * A frozen cmand cannot notice that the quorum disk has moved on. That is safe if it is its successor's victim,
-     * because nothing that it holds is given away before it is off.
+     * A frozen cmand cannot notice that the quorum disk has moved on, and its peers install no epoch until the token
+     * timeout has shown that a frozen or dead member is lost. That is safe for a victim of the successor, because
+     * nothing that it holds is given away before it is off.
      */
     private boolean sleptThroughItsLease(NodeId node, Epoch its, Epoch successor) {
-        return frozen.test(node) && its.votes() - diskVotes(its) < its.quorum() && successor.isVictim(node);
+        boolean heldUp = its.members().stream().map(Member::id).anyMatch(frozen.or(id -> !present.containsKey(id)));
+        return heldUp && its.votes() - diskVotes(its) < its.quorum() && successor.isVictim(node);
     }
 
     static int diskVotes(Epoch epoch) {

@@ -162,6 +162,11 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
                 || afterWishes()) {
             return Optional.empty();
         }
+        // It runs on without a soft dependency, but could not start again.
+        if (service.startsWith("service:")
+                && !present.layout().dependencies(service).stream().allMatch(present::isStarted)) {
+            return Optional.empty();
+        }
         var better = present.nodes().stream().filter(one -> domain.draws(node, one, present.nodes()))
                 .filter(one -> present.leavesRoom(service, one))
                 .filter(one -> restart.isEmpty() || one.equals(restart.get().node().machine().name().name()))
