@@ -48,8 +48,8 @@ class DailyOrdersTest extends OneCluster {
     }
 
     private void apply(String services) {
-        update(Layout.THREE.configuration().replace("</rm>", services + "</rm>").replace("<rm ", "<rm keep_orders='1' "),
-                "--force");
+        update(Layout.THREE.configuration().replace("</rm>", services + "</rm>")
+                .replace("<rm ", "<rm keep_orders='1' "), "--force");
     }
 
     private List<Blade> where(String script) {
