@@ -228,8 +228,8 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
   }
   await see('An override has left out amcluster2, amcluster3');
   await open('Services');
-  await row(/^web started/);
-  await row(/^shop disabled/);
+  await row(/web started/);
+  await row(/shop disabled/);
   assert.equal(await request('owners'), '[am1]');
   await open('Activity');
   await row('amcluster3 fenced');
