@@ -322,11 +322,12 @@ class RgmanagerTest {
         try (var user = RgClient.at(paths.readOnlySocket("rgmanager"), "test")) {
             assertThatThrownBy(() -> user.explain(null)).hasMessageContaining("Permission denied");
             Files.delete(root.resolve("running"));
-            awaitState(ServiceState.DISABLED);
-            var facts = (InternalReply.Facts) new InternalClient(paths.readOnlySocket("rgmanager"), "test")
-                    .ask(new InternalRequest.FactsQuery()).orElseThrow();
-            assertThat(facts.facts().failures()).singleElement().matches(ServiceFacts.PastFailure::givenUp)
-                    .extracting(ServiceFacts.PastFailure::cause).isEqualTo("(only root sees the details)");
+            // The service is disabled, stopped once more, and disabled again.
+            var internal = new InternalClient(paths.readOnlySocket("rgmanager"), "test");
+            await().atMost(SOON).untilAsserted(() -> assertThat(((InternalReply.Facts) internal
+                    .ask(new InternalRequest.FactsQuery()).orElseThrow()).facts().failures())
+                    .singleElement().matches(ServiceFacts.PastFailure::givenUp)
+                    .extracting(ServiceFacts.PastFailure::cause).isEqualTo("(only root sees the details)"));
             for (var request : List.of(ServiceRequest.ENABLE, ServiceRequest.FREEZE, ServiceRequest.UNFREEZE,
                     ServiceRequest.DISABLE)) {
                 ask(new RgRequest.Act(request, WEB, 0, false));
