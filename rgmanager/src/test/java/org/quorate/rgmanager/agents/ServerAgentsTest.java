@@ -53,7 +53,7 @@ class ServerAgentsTest extends ServerAgentFixture {
         node.sh("until grep -q 'State:.Z' /proc/" + pid + "/status; do sleep 0.01; done");
         assertThat(shell("find_process && group_lives && echo lives; end_process 1 TERM && echo ended", "web"))
                 .contains("lives", "ended");
-        assertThat(node.sh("grep Threads /proc/" + pid + "/status || :")).doesNotContain("2");
+        assertThat(node.sh("grep -s Threads /proc/" + pid + "/status || :")).doesNotContain("2");
     }
 
     @Test
