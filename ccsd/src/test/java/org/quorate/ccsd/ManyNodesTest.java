@@ -38,6 +38,7 @@ import org.quorate.wire.server.LocalAcceptor;
  * As many nodes as RHEL 5 could have, or as {@code -Dquorate.nodes} says, all in one JVM: real files, real TLS on
  * loopback addresses, and group messages through real sockets, but no network between them.
  */
+@Tag("alone")
 @Tag("system")
 class ManyNodesTest {
     private static final Loopback NETWORK = Loopback.claim();
