@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.crm;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.cli.CommandLine;
 
@@ -33,7 +34,10 @@ final class AttributeCommands {
 
     static Answer crmAttribute(Call call, ClusterAccess cluster) throws Refusal {
         var line = call.options(SHARED_LETTERS + "n:s:p::", SHARED_LONGS
-                + "name=n: attr-name=n: set-name=s: promotion=p");
+                + "name=n: attr-name=n: set-name=s: promotion=p snapshot=S:");
+        if (line.has('S')) {
+            return StatusCommands.snapshot(List.of(line.value('S').orElseThrow().split(" ")), cluster.snapshot());
+        }
         if (line.has('p')) {
             return run(line, score(call, line.value('p')), Scope.STATUS, cluster);
         }

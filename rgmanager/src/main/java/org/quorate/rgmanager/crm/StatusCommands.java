@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.crm;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** The commands that only read: {@code crm_node}, {@code crm_mon}, {@code cibadmin} and {@code pacemakerd}. */
@@ -51,6 +52,20 @@ final class StatusCommands {
         xml.add("  </resources>");
         xml.add("</pacemaker-result>");
         return Answer.printing(xml);
+    }
+
+    /** Not Pacemaker's: the nodes and the values of these attributes at one moment, for the price of one call. */
+    static Answer snapshot(List<String> names, Snapshot now) {
+        var lines = new ArrayList<>(List.of("self " + now.self(), "quorate " + (now.quorate() ? 1 : 0)));
+        now.nodes().forEach(node -> lines.add("node " + node.name()));
+        now.nodes().stream().filter(Snapshot.Node::online).forEach(node -> lines.add("member " + node.name()));
+        for (var one : now.attributes()) {
+            if (names.contains(one.name()) && one.forever() == one.node().isEmpty()) {
+                lines.add((one.forever() ? "cluster" : "status " + one.node()) + " " + one.name() + " "
+                        + one.value().replaceAll("\\p{Cntrl}", " "));
+            }
+        }
+        return Answer.printing(lines);
     }
 
     /** There is no CIB. Agents only pass this to crm_mon, which does not read it. */

@@ -113,6 +113,17 @@ class CallTest {
     }
 
     @Test
+    void snapshotHasTheNodesAndEachNamedValueOnOneLine() {
+        cluster.write("n1", "a", false, Optional.of("x\ny"));
+        cluster.write("n1", "a", true, Optional.of("stored for a node"));
+        cluster.write("n1", "b", false, Optional.of("not named"));
+        cluster.write("", "a", true, Optional.of("z"));
+
+        assertThat(run("crm_attribute --snapshot a").out()).containsExactlyInAnyOrder("self n1", "quorate 1", "node n1",
+                "node N2", "node n3", "member n1", "member N2", "status n1 a x y", "cluster a z");
+    }
+
+    @Test
     void statusEscapesNames() {
         assertThat(run("crm_mon -1 --as-xml").out()).anyMatch(line -> line.contains("id=\"a&#34;&#37;s\""));
     }
