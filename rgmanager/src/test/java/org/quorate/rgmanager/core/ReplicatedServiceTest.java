@@ -164,6 +164,20 @@ class ReplicatedServiceTest {
         assertThat(callsOn(1).stream().filter(call -> !call.contains(" "))).containsExactly(calls.split(" "));
     }
 
+    @ParameterizedTest
+    @CsvSource({"restart, 5, n2 promote", "restart, 20, n1 start", "restart-disable, 5, n1 start"})
+    void failedPrimaryGivesWayIfItsAgentPrefersAReplica(String recovery, String score, String first) {
+        start(false, "recovery='" + recovery + "'");
+        databases.scores.put(1, score);
+        cluster.pass(15);
+        assertPrimary(1, 1, 2, 3);
+
+        world.exitCodes.put("status db:pg on 1", 1);
+        cluster.pass(10);
+
+        assertThat(databases.calls).filteredOn(call -> call.matches("n. (start|promote)")).startsWith(first);
+    }
+
     @Test
     void crashedReplicaIsRestartedAlone() {
         start();

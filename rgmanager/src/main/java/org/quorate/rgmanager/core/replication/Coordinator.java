@@ -176,11 +176,24 @@ final class Coordinator {
     private Goal recovery(String fault) {
         var choice = RecoveryChoice.after(context.policy(instances.service()), context.restarts(instances.service()),
                 context.now());
+        if (choice.action() == RecoveryChoice.Action.RESTART && isOutscored()) {
+            return Goal.of(Goal.Primary.MOVES, 0, choice.rule() + ", but its agent prefers another node now; " + fault);
+        }
         return Goal.of(switch (choice.action()) {
             case RESTART -> Goal.Primary.RESTARTS;
             case RELOCATE -> Goal.Primary.MOVES;
             case DISABLE -> Goal.Primary.ENDS;
         }, 0, choice.rule() + "; " + fault);
+    }
+
+    /** Whether the failed instance of the primary has a lower score than a replica, as before a long recovery. */
+    private boolean isOutscored() {
+        int primary = instances.primary();
+        int other = planner.best(0, node -> node != primary);
+        var scores = instances.promotion();
+        return other != 0 && instances.fault(primary).isPresent()
+                && !context.policy(instances.service()).recovery().equalsIgnoreCase("restart-disable")
+                && scores.score(primary).filter(own -> own < scores.score(other).orElse(own)).isPresent();
     }
 
     private void begin(Goal goal, boolean vouched, Consumer<Optional<Answer>> then) {
