@@ -79,6 +79,8 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
         var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
         var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(),
+                        facts.findings().stream().filter(one -> names.containsKey(one.node()))
+                                .map(one -> problemOf(one, names.get(one.node()), instances)),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))
                 .flatMap(some -> some)
                 .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))
@@ -100,6 +102,19 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
             var replica = replicas.get(List.of(one.service(), one.node()));
             return replica == null ? instance : instance.with(replica);
         }).toList();
+    }
+
+    private static HealthProblem problemOf(ServiceFacts.Finding finding, String node,
+            List<ClusterStatus.Instance> instances) {
+        String service = finding.service().text();
+        String settings = String.join(", ", finding.settings());
+        return switch (finding.subject()) {
+            case RESTART -> ProblemKind.RESTART_PENDING.ofService(service, node, settings);
+            case DIFFERS -> ProblemKind.SETTINGS_DIFFER.ofService(service, node, settings);
+            case ATTENTION -> ProblemKind.INSTANCE_IMPAIRED.ofService(service, node).because(instances.stream()
+                    .filter(one -> one.service().equals(service) && one.node().equals(node))
+                    .map(ClusterStatus.Instance::note).findFirst().orElse(""));
+        };
     }
 
     private long fenceTestedMs() {

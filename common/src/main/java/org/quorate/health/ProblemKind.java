@@ -94,6 +94,12 @@ public enum ProblemKind {
     REPLICA_UNFIT(Severity.WARNING, "The replica of {0} on {1} could not take over",
             "If it is copying or catching up, this ends by itself. Otherwise check that it reaches the primary, also"
                     + " through the firewall."),
+    INSTANCE_IMPAIRED(Severity.WARNING, "The instance of {0} on {1} needs attention",
+            "It runs, but a failover may not work or may lose data. Remove the cause."),
+    RESTART_PENDING(Severity.WARNING, "The instance of {0} on {1} has yet to apply {2}",
+            "A failure would apply that unplanned. Restart the instances in turn: clusvcadm -R {0} --rolling."),
+    SETTINGS_DIFFER(Severity.WARNING, "The instance of {0} on {1} has its own value of {2}",
+            "A failover changes what clients get. Make the configuration files the same on all nodes."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
             "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
                     + " unfreeze the service."),

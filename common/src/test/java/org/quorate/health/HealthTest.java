@@ -90,6 +90,8 @@ class HealthTest {
             well     | instances primary replica replica, scores 9 5 none   |
             warning  | instances primary replica stopped, scores 9 none none | no-fit-replica replica-unfit
             warning  | instances primary replica stopped, scores 9 5 5, banned | no-fit-replica replica-unfit
+            warning  | n2 reports restart=port attention                    | instance-impaired restart-pending
+            warning  | n2 reports differs=work_mem unknown=x restart=$x     | settings-differ
             well     | n2 fails KEY, accepts 1 key-unusable n2              | key-unusable
             warning  | n2 fails KEY, accepts 0 key-unusable n2              | key-unusable
             warning  | n2 fails KEY, n3 fails KEY, accepts 1 key-unusable n2 | key-unusable key-unusable

@@ -112,7 +112,8 @@ final class Scene {
                 "service:" + words[0], ServiceFacts.Reason.valueOf(words[1]),
                 words[2].equals("-") ? "" : "service:" + words[2])).toList();
         return new ServiceFacts(replicas, ServiceFacts.ofFormer(List.of(explanation())).failures(), waits, List.of(),
-                after("hands off ").map(Integer::valueOf).toList());
+                after("hands off ").map(Integer::valueOf).toList(),
+                after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList());
     }
 
     private String score(int node) {

@@ -9,7 +9,11 @@ import static org.quorate.wire.internal.DecisionKind.START;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -23,9 +27,10 @@ import org.quorate.api.rgmanager.ServiceState;
  * @param handsOff the ids of the nodes that are hands-off
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
-        List<ServiceName> tied, List<Integer> handsOff) {
+        List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings) {
     /** Nothing is known. */
-    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final ServiceFacts NONE =
+            new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -35,13 +40,14 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         waits = List.copyOf(waits);
         tied = List.copyOf(tied);
         handsOff = List.copyOf(handsOff);
+        findings = List.copyOf(findings);
     }
 
     /** As much as the explanations by an rgmanager of release 0.3.0 tell. */
     public static ServiceFacts ofFormer(List<Explanation> explanations) {
         return new ServiceFacts(List.of(), explanations.stream().flatMap(one -> PastFailure.of(one.record(),
                 one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of(),
-                List.of(), List.of());
+                List.of(), List.of(), List.of());
     }
 
     /**
@@ -51,6 +57,36 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
      * @param lagBytes    how far it is behind the primary, or {@link #NO_LAG}
      */
     public record Replica(ServiceName service, int node, boolean canTakeOver, long lagBytes) {}
+
+    /**
+     * Something that an agent reports of its running instance.
+     *
+     * @param settings the names of the settings that it is about
+     */
+    public record Finding(ServiceName service, int node, Subject subject, List<String> settings) {
+        private static final Pattern WORD = Pattern.compile("(restart|differs|attention)(?:=([\\w.,-]+))?");
+
+        public Finding {
+            settings = List.copyOf(settings);
+        }
+
+        /** Reads an agent's attribute, such as {@code restart=port,shared_buffers attention}. */
+        public static Stream<Finding> allOf(ServiceName service, int node, String attribute) {
+            return Stream.of(attribute.split(" ")).map(WORD::matcher).filter(Matcher::matches).map(word ->
+                    new Finding(service, node, Subject.valueOf(word.group(1).toUpperCase(Locale.ROOT)),
+                            word.group(2) == null ? List.of() : List.of(word.group(2).split(","))));
+        }
+    }
+
+    /** The subject of a {@link Finding}. */
+    public enum Subject {
+        /** Settings wait for a restart. */
+        RESTART,
+        /** Settings are not those of another instance. */
+        DIFFERS,
+        /** The instance's note says what is wrong. */
+        ATTENTION
+    }
 
     /**
      * The latest failure of a service that runs again, or that is disabled because of it.

@@ -39,7 +39,8 @@ record Facts(CoreContext context, Replication replication) {
         }
         return new ServiceFacts(replication.replicas(), failures, waits,
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
-                context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList());
+                context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
+                replication.findings());
     }
 
     private static Optional<Reason> reason(Target.Wait wait) {

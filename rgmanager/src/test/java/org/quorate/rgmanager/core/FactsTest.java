@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,17 @@ class FactsTest {
         var name = ServiceName.parse("s");
         assertThat(facts().replicas()).containsExactly(new ServiceFacts.Replica(name, 2, true, 4096),
                 new ServiceFacts.Replica(name, 3, false, ServiceFacts.NO_LAG));
+    }
+
+    @Test
+    void tellsWhatAnAgentHasFound() {
+        cluster = new ServiceWorld(central, REPLICATED.formatted("restart"));
+        cluster.pass(30);
+        cluster.world.databases.write(cluster.world.node(2),
+                NodeAttribute.of(2, "findings-part", false, Optional.of("restart=port,ssl nonsense")), _ -> { });
+        cluster.pass(5);
+        assertThat(facts().findings()).containsExactly(new ServiceFacts.Finding(ServiceName.parse("s"), 2,
+                ServiceFacts.Subject.RESTART, List.of("port", "ssl")));
     }
 
     @Test

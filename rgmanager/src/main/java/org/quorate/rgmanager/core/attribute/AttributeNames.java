@@ -58,6 +58,11 @@ public final class AttributeNames {
         return "lag-" + resource;
     }
 
+    /** What an agent has found that {@code quorate check} should show. */
+    public static String findings(String resource) {
+        return "findings-" + resource;
+    }
+
     /** An agent's text for the instance's row in clustat. */
     public static String note(String resource) {
         return "note-" + resource;

@@ -34,6 +34,12 @@ record InstanceRows(Instances instances) {
                 instances.service(), node, instances.againstPromotion(node).isEmpty(), lag(node)));
     }
 
+    Stream<ServiceFacts.Finding> findings() {
+        return instances.nodes(instances::runs).stream().flatMap(node -> resources(node)
+                .flatMap(use -> context().attribute(node, AttributeNames.findings(use.resource().name())).stream())
+                .flatMap(text -> ServiceFacts.Finding.allOf(instances.service(), node, text)));
+    }
+
     /** Without a primary, nothing keeps the agent's value up to date. */
     private long lag(int node) {
         return resources(node).filter(_ -> instances.head().is(STARTED))

@@ -201,6 +201,11 @@ public final class Replication {
         return rows().flatMap(InstanceRows::replicas).toList();
     }
 
+    /** What the agents report of their running instances. */
+    public List<ServiceFacts.Finding> findings() {
+        return rows().flatMap(InstanceRows::findings).toList();
+    }
+
     private Stream<InstanceRows> rows() {
         return context.configuration().replicated().all().stream().sorted()
                 .map(service -> new InstanceRows(new Instances(context, service)));
