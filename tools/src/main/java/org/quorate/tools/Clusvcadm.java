@@ -21,6 +21,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cli.CommandLine;
+import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
@@ -31,6 +32,7 @@ import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
 import org.quorate.tools.service.OrderOptions;
 import org.quorate.tools.service.OrderWarnings;
+import org.quorate.tools.service.RollingRestart;
 import org.quorate.tools.service.ServiceWait;
 import org.quorate.tools.service.SettleWait;
 import org.quorate.whatif.Plan;
@@ -61,6 +63,7 @@ public final class Clusvcadm {
               clusvcadm -U <service>                Unfreeze it
               clusvcadm -c <service>                Convalesce: restart failed non-critical resources
               clusvcadm -R|-c <service> -m <member> Restart one instance, or clear its failure
+              clusvcadm -R <service> --rolling      Restart its instances in turn, the primary after a switchover
               clusvcadm -e <service> --force        Promote although a node with newer data may be missing
               clusvcadm --ban <service> -m <member> [--for <time>]
                                                     Keep it off a member, and move it away if it runs there
@@ -86,9 +89,10 @@ public final class Clusvcadm {
     private static final char HELPED = 'H';
     private static final char STOPPED = OrderOptions.STOPPED;
     private static final char FORCE = 'f';
+    private static final char ROLLING = 'g';
     private static final List<CommandLine.LongOption> LONG_OPTIONS = Stream.concat(Stream.of(
             new CommandLine.LongOption("help", HELPED, false), new CommandLine.LongOption("stopped", STOPPED, false),
-            new CommandLine.LongOption("force", FORCE, false),
+            new CommandLine.LongOption("force", FORCE, false), new CommandLine.LongOption("rolling", ROLLING, false),
             new CommandLine.LongOption("wait", OrderOptions.WAIT, false),
             new CommandLine.LongOption("timeout", OrderOptions.TIMEOUT, true)), OrderOptions.ALL.stream()).toList();
 
@@ -101,6 +105,7 @@ public final class Clusvcadm {
     private boolean domain;
     private boolean stopped;
     private boolean force;
+    private boolean rolling;
     private Optional<OrderOptions> order = Optional.empty();
     private Optional<SettleWait> wait = Optional.empty();
 
@@ -171,6 +176,7 @@ public final class Clusvcadm {
                 case 'F' -> domain = true;
                 case STOPPED -> stopped = true;
                 case FORCE -> force = true;
+                case ROLLING -> rolling = true;
                 case HELPED -> {
                     out.print(HELP);
                     return Optional.of(0);
@@ -256,6 +262,10 @@ public final class Clusvcadm {
             err.println("clusvcadm: '--force' requires '-e'");
             return 1;
         }
+        if (rolling && (request.get() != ServiceRequest.RESTART || target.isPresent())) {
+            err.println("clusvcadm: '--rolling' requires '-R', and takes no '-m'");
+            return 1;
+        }
         boolean migrates = request.equals(Optional.of(ServiceRequest.MIGRATE));
         if (migrates && target.isEmpty()) {
             out.println("Migration requires a target cluster member");
@@ -279,11 +289,26 @@ public final class Clusvcadm {
             out.println("'" + node.get().name() + "' is offline");
             return 1;
         }
+        if (rolling) {
+            return roll(ServiceName.parse(service), nodes);
+        }
         warn(node.map(CmanReply.Node::name).orElse(""), nodes);
         if (order.isPresent()) {
             return give(order.get(), node);
         }
         return ask(force ? ServiceRequest.FORCE : request.get(), ServiceName.parse(service), node, nodes);
+    }
+
+    private int roll(ServiceName name, List<CmanReply.Node> nodes) {
+        var options = new StatusReader.Options("clusvcadm", ANSWER, Optional.empty());
+        try (var reader = new StatusReader(paths, options)) {
+            return new RollingRestart(name.text(), () -> reader.read(System.currentTimeMillis(), text -> text),
+                    (wanted, node) -> ask(wanted, name, nodes.stream().filter(one -> one.name().equals(node))
+                            .findFirst(), nodes), err, RollingRestart.PATIENCE).run();
+        } catch (IOException gone) {
+            err.println("clusvcadm: " + gone.getMessage());
+            return 1;
+        }
     }
 
     private void warn(String node, List<CmanReply.Node> nodes) {

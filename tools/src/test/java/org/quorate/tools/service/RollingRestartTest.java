@@ -1,0 +1,59 @@
+package org.quorate.tools.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.ProblemKind;
+
+class RollingRestartTest {
+    private static final String SERVICE = "service:db";
+
+    private final List<String> asked = new ArrayList<>();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # states of 1 to 3      | trouble   | requests                 | exit | because
+        primary replica replica | -         | R2 R3 r R1               | 0    | the replicas come first
+        primary replica stopped | -         | R2 r R1                  | 0    | a stopped instance stays so
+        primary stopped stopped | -         | R1                       | 0    | a lone primary restarts where it is
+        started started started | -         | R1 R2 R3                 | 0    | there is no primary
+        primary replica replica | pending   | R2 R3 R1 R2 R3           | 0    | a lower limit needs the primary first
+        primary replica replica | refused   | R2                       | 5    | a refusal ends it
+        primary replica replica | lags      | R2                       | 1    | the last good replica is kept
+        stopped stopped stopped | -         | ''                       | 1    | nothing runs
+        """)
+    void restartsOneAtATime(String states, String trouble, String requests, int exit, String because)
+            throws IOException {
+        var restart = new RollingRestart(SERVICE, () -> status(states, trouble), (request, node) -> {
+            asked.add((request == ServiceRequest.RESTART ? "R" : "r") + node);
+            return trouble.equals("refused") ? 5 : 0;
+        }, new PrintStream(err, true, UTF_8), Duration.ZERO);
+
+        assertThat(restart.run()).isEqualTo(exit);
+        assertThat(String.join(" ", asked)).isEqualTo(requests);
+        assertThat(err.size() > 0).isEqualTo(exit != 0);
+    }
+
+    private ClusterStatus status(String states, String trouble) {
+        var stopped = ClusterStatus.stopped(List.of(), Optional.empty());
+        var instances = IntStream.rangeClosed(1, 3).mapToObj(node -> new ClusterStatus.Instance(SERVICE, "" + node,
+                states.split(" ")[node - 1], trouble.equals("lags") && asked.contains("R" + node) ? "-1" : "9", ""))
+                .toList();
+        return new ClusterStatus("", "", 0, stopped.quorum(), List.of(), true, false, List.of(), instances,
+                stopped.evidence()).with(!trouble.equals("pending") ? List.of()
+                : List.of(ProblemKind.RESTART_PENDING.ofService(SERVICE, "2", "max_connections")));
+    }
+}
