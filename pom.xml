@@ -26,6 +26,7 @@
     <module>arbiter</module>
     <module>qdisk</module>
     <module>dlm</module>
+    <module>postgres</module>
     <module>tools</module>
     <module>conga</module>
     <module>simulation</module>
@@ -98,6 +99,18 @@
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
         <version>5.5.7.Final</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>42.7.15</version>
+        <exclusions>
+          <!-- Annotations that only a compiler reads. -->
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -5,7 +5,7 @@
 UNUSED_BY_TESTS='.github benchmarks/src'
 # shellcheck disable=SC2034
 UNUSED_BY_NODES="$UNUSED_BY_TESTS simulation/src model $(printf '%s/src/test ' \
-    client common ccsd cman fenced arbiter qdisk dlm rgmanager tools conga demo dist packaging)"
+    client common ccsd cman fenced arbiter qdisk dlm postgres rgmanager tools conga demo dist packaging)"
 # shellcheck disable=SC2034
 UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src packaging/src \
     system-tests/src"

@@ -42,7 +42,11 @@ prepare() {
 # Also for the recipes, the guides and replicated services. PAF is only unpacked: its package would bring Pacemaker.
 prepare_nightly() {
     prepare
-    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq
+    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy
+    # Debian has one version of PostgreSQL. Without micromamba, the tests of the newest are skipped, and that fails.
+    if command -v micromamba > /dev/null && [ ! -e /opt/postgresql-newest ]; then
+        micromamba create -y -q -p /opt/postgresql-newest -c conda-forge postgresql
+    fi
     download=$(mktemp -d)
     (cd "$download" && apt-get download -q resource-agents-paf && dpkg -x ./*.deb /opt/resource-agents-paf)
     rm -r "$download"

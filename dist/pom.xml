@@ -48,6 +48,11 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>quorate-postgres</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>quorate-tools</artifactId>
       <version>${project.version}</version>
     </dependency>

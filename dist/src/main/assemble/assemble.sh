@@ -74,7 +74,7 @@ while read -r name kind _ main; do
     case $console$main in noorg.quorate.conga.*) continue ;; esac
     case $kind in
         fence) ln -s ../../../libexec/quorate/launch "$tree/usr/share/quorate/fence/$name" ;;
-        inner) ln -s launch "$lib/$name" ;;
+        inner | helper) ln -s launch "$lib/$name" ;;
         *) ln -s ../libexec/quorate/launch "$tree/usr/sbin/$name" ;;
     esac
 done < "$lib/programs"

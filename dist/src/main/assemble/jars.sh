@@ -33,7 +33,10 @@ jar --update --file quorate-common.jar --manifest manifest -C "$source/client/ta
 # when it looks for a provider of time zones or loggers. The likeliest come first.
 set -- quorate-common.jar
 for file in "$target"/lib/*.jar; do
-    case ${file##*/} in quorate-common.jar | quorate-client.jar | picocli.jar) ;; *) set -- "$@" "${file##*/}" ;; esac
+    case ${file##*/} in
+        quorate-common.jar | quorate-client.jar | picocli.jar | quorate-postgres.jar | postgresql.jar) ;;
+        *) set -- "$@" "${file##*/}" ;;
+    esac
 done
 class_path "$@"
 jar --create --file quorate-dist.jar --manifest manifest

@@ -59,7 +59,7 @@ for service in luci ricci; do
 done
 
 modules=java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,java.xml
-modules=$modules,jdk.charsets,jdk.jcmd,jdk.management,jdk.net,jdk.unsupported
+modules=$modules,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.management,jdk.net,jdk.unsupported
 if ! "$jdk/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --add-modules $modules --no-header-files \
     --no-man-pages --output "$stage/quorate-runtime/all/$lib/runtime"; then
     echo "packages: quorate-runtime is left out: jlink failed (install the JDK's jmods)" >&2

@@ -1,8 +1,8 @@
 #!/bin/sh
-# postgres: a PostgreSQL primary with replicas. docs/postgresql.md has the argument why no commit is lost.
-# shellcheck disable=SC2154
+# postgres: a PostgreSQL primary with replicas. The supervisor decides; this agent passes the calls to it.
+# shellcheck disable=SC2034,SC2154
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
-. "$here/postgres-shellfuncs"
+. "$here/ocf-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -59,15 +59,53 @@ meta_data() {
       <shortdesc lang="en">Shutdown timeout (seconds)</shortdesc>
       <content type="number" default="30"/>
     </parameter>
+    <parameter name="wal_directory">
+      <longdesc lang="en">Where a clone keeps its WAL, if the data directory has no pg_wal yet.</longdesc>
+      <shortdesc lang="en">WAL directory</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="connection">
+      <longdesc lang="en">Options of libpq for the connections between the nodes, such as
+        sslmode=verify-full.</longdesc>
+      <shortdesc lang="en">Connection options</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="clone_command">
+      <longdesc lang="en">A shell command that restores a backup into the empty directory $PGDATA. A clone tries it
+        before pg_basebackup.</longdesc>
+      <shortdesc lang="en">Clone command</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="never_primary">
+      <longdesc lang="en">Nodes that are never promoted, separated by blanks.</longdesc>
+      <shortdesc lang="en">Never primary</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="never_synchronous">
+      <longdesc lang="en">Nodes that no commit waits for, separated by blanks. They are never promoted
+        either.</longdesc>
+      <shortdesc lang="en">Never synchronous</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="max_lag">
+      <longdesc lang="en">The MiB of WAL by which a replica may be behind and still get readers.</longdesc>
+      <shortdesc lang="en">Lag limit for readers (MiB)</shortdesc>
+      <content type="number" default="16"/>
+    </parameter>
+    <parameter name="role_port">
+      <longdesc lang="en">A TCP port on which a load balancer can ask for the role by HTTP; 0 for none.</longdesc>
+      <shortdesc lang="en">Port for role checks</shortdesc>
+      <content type="number" default="0"/>
+    </parameter>
   </parameters>
   <actions>
-    <action name="start" timeout="60"/>
-    <action name="stop" timeout="120"/>
-    <action name="promote" timeout="1h"/>
-    <action name="demote" timeout="120"/>
+    <action name="start" timeout="180"/>
+    <action name="stop" timeout="180"/>
+    <action name="promote" timeout="24h"/>
+    <action name="demote" timeout="180"/>
     <action name="notify" timeout="30"/>
-    <action name="status" timeout="60" interval="3"/>
-    <action name="monitor" timeout="60" interval="3"/>
+    <action name="status" timeout="120" interval="3"/>
+    <action name="monitor" timeout="120" interval="3"/>
     <action name="meta-data" timeout="5"/>
     <action name="validate-all" timeout="5"/>
   </actions>
@@ -76,6 +114,68 @@ XML
 }
 
 OCF_RUNNING_PRIMARY=8
+
+validate() {
+    name=${OCF_RESKEY_name:-} data=${OCF_RESKEY_data:-} owner=${OCF_RESKEY_user:-postgres}
+    synchronous=${OCF_RESKEY_synchronous:-on} shutdown_wait=${OCF_RESKEY_shutdown_wait:-30}
+    max_lag=${OCF_RESKEY_max_lag:-16} role_port=${OCF_RESKEY_role_port:-0}
+    secret=${OCF_RESKEY_secret_file:-/etc/cluster/authkey}
+    case $name in
+        '' | .* | *[!A-Za-z0-9_.-]*) invalid "name=\"$name\": use letters, digits, _, . and -" || return ;;
+    esac
+    case $data in
+        /*[!/]*) ;;
+        *) invalid "data=\"$data\": give the full path of the data directory" || return ;;
+    esac
+    case ${OCF_RESKEY_wal_directory:-/} in
+        /*) ;;
+        *) invalid "wal_directory=\"$OCF_RESKEY_wal_directory\": give a full path" || return ;;
+    esac
+    case $synchronous in
+        on | strict | off) ;;
+        *) invalid "synchronous=\"$synchronous\": use on, strict or off" || return ;;
+    esac
+    is_count "$shutdown_wait" || invalid "shutdown_wait=\"$shutdown_wait\": give a number of seconds" || return
+    is_count "$max_lag" || invalid "max_lag=\"$max_lag\": give a number of MiB" || return
+    { is_count "$role_port" && [ "$role_port" -le 65535 ]; } ||
+        invalid "role_port=\"$role_port\": give a port, or 0 for none" || return
+    data=$(readlink -m "$data")
+    run=${QUORATE_ROOT:-}/run/quorate-postgres/$name
+    work=$run/work
+    log=${QUORATE_ROOT:-}/var/log/cluster/postgres-$name.log
+    attributes="postgres-$name-state master-$name note-$name lag-$name readable-$name findings-$name"
+    attributes="$attributes postgres-$name-slots postgres-$name-settings"
+    # The server's user may be unable to enter the current directory.
+    cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"
+}
+
+is_count() {
+    is_number "$1" && [ ${#1} -le 9 ]
+}
+
+invalid() {
+    ocf_log err "$1"
+    return "$OCF_ERR_ARGS"
+}
+
+# delegate ACTION [CANDIDATE]: returns the supervisor's answer.
+delegate() {
+    ask "$@" || { outcome=SILENT watched=0 why="the supervisor does not answer; see $log"; }
+    [ "$watched" = 0 ] || ! is_number "$watched" || main_process "$watched"
+    case $outcome in
+        SUCCESS) answer=$OCF_SUCCESS level=warning ;;
+        PRIMARY) answer=$OCF_RUNNING_PRIMARY level=warning ;;
+        *) answer=$OCF_ERR_GENERIC level=err ;;
+    esac
+    case $why in
+        *'the server has exited')
+            cause=$(tail -n 40 "$log" | grep -aE 'FATAL|PANIC|terminated by signal' | tail -n 1)
+            why="$why${cause:+: $cause}; see $log"
+            ;;
+    esac
+    [ -z "$why" ] || ocf_log "$level" "$why"
+    return "$answer"
+}
 
 # An instance that is started may have no server yet: a clone takes hours, and must not hold up the other nodes.
 start() {
@@ -91,85 +191,80 @@ start() {
         ocf_log err "user=\"$owner\": there is no such user; install PostgreSQL"
         return "$OCF_ERR_INSTALLED"
     fi
-    # A server that somebody else started lacks our settings.
-    [ -e "$run/serving" ] || stop_server || return
-    find_server && is_primary && return "$OCF_SUCCESS"
-    find_server || rm -f "$run/serving"
-    install -d -m 755 "${run%/*}" "$run" && : > "$run/started" && read_record && tend_replica
+    for directory in "$data" ${OCF_RESKEY_wal_directory:+"$OCF_RESKEY_wal_directory"}; do
+        hand_over "$directory" || return "$OCF_ERR_GENERIC"
+    done
+    prepare_run && : > "$run/started" || return "$OCF_ERR_GENERIC"
+    delegate START || [ "$outcome" = PRIMARY ]
+}
+
+# hand_over DIRECTORY: gives a missing or empty one, such as a new file system, to the server's user.
+hand_over() {
+    if [ ! -L "$1" ] && [ -z "$(find "$1" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit 2> /dev/null)" ]; then
+        install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$1"
+    fi
+}
+
+# A shutdown checkpoint takes time, which a node without quorum does not have.
+lacks_quorum() {
+    [ "$(crm node -q 2> /dev/null)" = 0 ]
 }
 
 stop() {
-    end_job && stop_server || return "$OCF_ERR_GENERIC"
-    [ -e "$run/started" ] || return "$OCF_SUCCESS"
-    rm -f "$run/started" "$run/job.note" "$run/job.pause"
-    ! is_quorate || withdraw
-    return "$OCF_SUCCESS"
+    find_processes
+    [ -z "$servers" ] || lacks_quorum || delegate STOP
+    [ ! -e "$run/job.lock" ] || prepare_run || return "$OCF_ERR_GENERIC"
+    end_processes || return
+    if [ -e "$run/started" ] && ! lacks_quorum; then
+        for attribute in $attributes; do
+            crm attribute -l reboot -n "$attribute" -D 2> /dev/null &
+        done
+        wait
+    fi
+    rm -rf "$run"
 }
 
 status() {
-    if ! find_server; then
-        [ -e "$run/started" ] || return "$OCF_NOT_RUNNING"
-        if [ -e "$run/serving" ]; then
-            ocf_log err "the server has exited; see $log"
-            return "$OCF_ERR_GENERIC"
-        fi
-    elif is_primary; then
-        ! { [ -e "$run/serving" ] && read_record; } || tend_primary || answers || return "$OCF_ERR_GENERIC"
-        return "$OCF_RUNNING_PRIMARY"
-    elif [ ! -e "$run/started" ]; then
+    if [ ! -e "$run/started" ]; then
+        find_processes
+        [ -n "$servers" ] || return "$OCF_NOT_RUNNING"
         ocf_log err "a server that the cluster did not start uses $data"
         return "$OCF_ERR_GENERIC"
     fi
-    # Without rgmanager's answer nothing can be decided, but the server is none the worse.
-    read_record || return "$OCF_SUCCESS"
-    tend_replica
+    delegate STATUS || [ "$outcome" != SILENT ] || unsupervised
+    return "$answer"
+}
+
+# unsupervised: sets answer. A server that runs is not stopped for its supervisor, but the cluster is told.
+unsupervised() {
+    find_processes
+    [ -n "$servers" ] || return
+    self=$(crm node -n)
+    case $(crm attribute -l reboot -n "postgres-$name-state" -q -d '') in
+        *' primary') answer=$OCF_RUNNING_PRIMARY ;;
+        *) answer=$OCF_SUCCESS && serve_put "$self" "master-$name" -1 ;;
+    esac
+    serve_put "$self" "note-$name" "$why" && serve_put "$self" "findings-$name" attention
 }
 
 promote() {
-    read_record || return "$OCF_ERR_GENERIC"
-    find_server && is_primary && [ "$primary" = "$self" ] && [ -e "$run/serving" ] && return "$OCF_SUCCESS"
-    take_over && return "$OCF_SUCCESS"
-    : > "$run/promote.failed"
-    return "$OCF_ERR_GENERIC"
+    delegate PROMOTE
 }
 
-# PostgreSQL cannot demote a running server. A clean shutdown sends all WAL to the replicas first.
 demote() {
-    restart=''
-    if find_server && is_primary; then
-        [ ! -e "$run/serving" ] || restart=yes
-        end_job && stop_server || return "$OCF_ERR_GENERIC"
-    fi
-    [ -e "$run/started" ] && is_quorate || return "$OCF_SUCCESS"
-    { [ -z "$restart" ] || start_server again; } && read_record && tend_replica
+    if [ ! -e "$run/started" ] || lacks_quorum; then end_processes; else delegate DEMOTE; fi
 }
 
 # Notifications only save time: the next check would do the same.
 notify() {
-    [ -e "$run/started" ] || return "$OCF_SUCCESS"
-    if find_server && is_primary; then
-        [ "$event" = post-stop ] && read_record && tend_primary
-    elif [ "$event" = pre-promote ]; then
-        read_record && offer_position
-    elif [ "$event" != post-stop ]; then
-        read_record && tend_replica
-    fi
+    [ ! -e "$run/started" ] || delegate "$@"
     return "$OCF_SUCCESS"
 }
 
-event=${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-}
-case ${1:-} in
-    promote | demote) prepared "$1" ;;
-    notify) case $event in post-stop | post-start | pre-promote | post-promote) prepared notify ;; esac ;;
+case ${1:-}:${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-} in
+    promote:* | demote:*) prepared "$1" ;;
+    notify:pre-promote) prepared notify PRE_PROMOTE "${OCF_RESKEY_CRM_meta_notify_promote_uname:-}" ;;
+    notify:post-stop | notify:post-start | notify:post-promote) prepared notify CHANGED ;;
+    notify:*) ;;
     *) dispatch "$@" ;;
 esac
-result=$?
-# The end of a copy is as good a reason for a check as the end of the server.
-if [ -n "${run:-}" ] && [ "${1:-}" != stop ]; then
-    if [ -e "$run/copying" ] && job_runs; then
-        main_process "$run/job.pid"
-    elif find_server; then
-        main_process "$pid"
-    fi
-fi
-exit $result

@@ -27,7 +27,7 @@ class LayeringTest {
         "org.quorate.conga..", "org.quorate.qdisk..", "org.quorate.arbiter..",
         "org.quorate.ccsd..", "org.quorate.cman..", "org.quorate.fenced..", "org.quorate.dlm..",
         "org.quorate.rgmanager..", "org.quorate.tools..", "org.quorate.dist..", "org.quorate.simulation..",
-        "org.quorate.demo..", "org.quorate.packaging.."
+        "org.quorate.demo..", "org.quorate.packaging..", "org.quorate.postgres.."
     };
 
     @ArchTest
@@ -37,7 +37,7 @@ class LayeringTest {
 
     @ArchTest
     static final ArchRule daemonsMeetInTheirApisOnly = slices()
-            .matching("org.quorate.(ccsd|cman|fenced|dlm|qdisk|arbiter|rgmanager|tools|conga|demo)..")
+            .matching("org.quorate.(ccsd|cman|fenced|dlm|qdisk|arbiter|rgmanager|tools|conga|demo|postgres)..")
             .should().notDependOnEachOther();
 
     @ArchTest

@@ -78,6 +78,13 @@ final class ApplicationResources {
                 bindir | text | - | newer | directory of the programs; default: by the version of the data
                 secret_file | text | /etc/cluster/authkey | newer | shared secret behind the replication password
                 shutdown_wait | int | 30 | newer | seconds to wait for a clean shutdown
+                wal_directory | text | - | newer | where a clone keeps its WAL, if the data directory has no pg_wal
+                connection | text | - | newer | libpq's options between the nodes, such as sslmode=verify-full
+                clone_command | text | - | newer | restores a backup into $PGDATA; tried before pg_basebackup
+                never_primary | text | - | newer | nodes that are never promoted
+                never_synchronous | text | - | newer | nodes that no commit waits for; never promoted either
+                max_lag | int | 16 | newer | MiB of WAL by which a replica may be behind and still get readers
+                role_port | int | 0 | newer | TCP port for a load balancer's HTTP check of the role; 0 for none
                 """);
     }
 

@@ -2,6 +2,7 @@ package org.quorate.config.validation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
@@ -44,10 +45,23 @@ final class InstanceRules {
             } else if (element.name().equals("postgres") && !replicated.contains(element)) {
                 problems.error(element, "primary-missing", "postgres runs only as an instance beside a primary",
                         "give the service instances=\"all\" and a <primary/> next to postgres");
+            } else if (element.name().equals("postgres")) {
+                checkNodeLists(Section.of(element, problems));
             }
         });
         if (service.hasInstances()) {
             checkInstances(service, section);
+        }
+    }
+
+    /** A misspelt name would let the node be promoted after all. */
+    private void checkNodeLists(Section postgres) {
+        for (String attribute : List.of("never_primary", "never_synchronous")) {
+            postgres.text(attribute).stream().flatMap(list -> Stream.of(list.split("[\\s,]+")))
+                    .filter(name -> !name.isEmpty() && !config.nodeNames().contains(name))
+                    .forEach(name -> postgres.warning("node-undefined", attribute + " of " + postgres.subject() + ": "
+                            + Problem.quoted(name) + " is not a clusternode",
+                            problems.near(name, config.nodeNames()).orElse("it has no effect")));
         }
     }
 

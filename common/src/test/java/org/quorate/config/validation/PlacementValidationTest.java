@@ -36,6 +36,7 @@ class PlacementValidationTest {
         primary-misplaced  | <S='a'><primary/></service>
         primary-misplaced  | <S='a' instances='all'><primary/><primary/></service>
         primary-misplaced  | <S='a' instances='all'><script name='s' file='/s'><primary/></script></service>
+        node-undefined     | <S='a' instances='all'><postgres name='p' data='/d' never_primary='x'/><primary/></service>
         instance-setting   | <S='a' instances='all' exclusive='1'/>
         instance-setting   | <S='a' instances='all' apart='b'/><S='b'/>
         ""                 | <S='a' instances='all' apart='b'><primary/></service><S='b'/>

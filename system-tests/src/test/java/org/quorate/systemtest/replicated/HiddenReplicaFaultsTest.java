@@ -1,6 +1,7 @@
 package org.quorate.systemtest.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.DATA;
 import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 
 import java.io.IOException;
@@ -22,7 +23,6 @@ import org.quorate.systemtest.kit.Needs;
 @Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HiddenReplicaFaultsTest {
-    private static final String DATA = "/var/lib/postgresql/15/main";
     private static final String NO_REPLICA = "No replica of db could take over";
     private static final Pattern REPLICA = Pattern.compile("\\breplica\\b");
 
@@ -64,7 +64,7 @@ class HiddenReplicaFaultsTest {
     }
 
     private void sql(int node, String statement) {
-        nodes.sh(node, "cd /; setpriv --reuid postgres psql -Xc \"" + statement + "\"");
+        PostgresRecipe.sql(nodes, node, statement);
     }
 
     @Test
@@ -94,14 +94,10 @@ class HiddenReplicaFaultsTest {
     }
 
     @Test
-    void aFrozenPrimaryIsNamed() {
-        var postmaster = nodes.sh(primary, "head -n 1 " + DATA + "/postmaster.pid");
-        nodes.sh(primary, "kill -s STOP " + postmaster);
-        try {
-            nodes.await("the warning", () -> check().contains("The instance of db on node" + primary + " has failed"));
-        } finally {
-            nodes.run(primary, "kill -s CONT " + postmaster);
-        }
+    void aFrozenPrimaryIsReplaced() {
+        nodes.sh(primary, "kill -s STOP $(head -n 1 " + DATA + "/postmaster.pid)");
+        nodes.await("another primary", () -> replicas.stream()
+                .anyMatch(node -> Nodes.shows(nodes.clustat(), node, "primary")));
     }
 
     @Test

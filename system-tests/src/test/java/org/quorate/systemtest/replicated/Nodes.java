@@ -24,10 +24,11 @@ final class Nodes implements AutoCloseable {
 
     static final String STOP_DAEMONS = "for one in rgmanager fenced cman ccsd; do /etc/init.d/$one stop; done";
     static final String START_DAEMONS = "for one in ccsd cman fenced rgmanager; do /etc/init.d/$one start; done";
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofSeconds(180);
 
     private final Site site;
     private final Path reports;
+    private int version = 1;
 
     /** Powers the nodes on. Their logs go to {@code target/replicated/NAME} at the end. */
     Nodes(Path folder, String name) throws IOException {
@@ -62,9 +63,18 @@ final class Nodes implements AutoCloseable {
     }
 
     void addService(String xml) {
-        String conf = sh(1, "cat /etc/cluster/cluster.conf").replace("config_version=\"1\"", "config_version=\"2\"");
-        sh(1, "cat > /tmp/next.conf <<'END'\n" + conf.replace("<rm>", "<rm>\n" + xml) + "\nEND\n"
-                + "ccs_tool update /tmp/next.conf");
+        update("<rm>", "<rm>\n" + xml);
+    }
+
+    /** Replaces a text in cluster.conf. */
+    void update(String old, String text) {
+        write(1, "/tmp/next.conf", sh(1, "cat /etc/cluster/cluster.conf").replace(old, text)
+                .replaceFirst("config_version=\"\\d+\"", "config_version=\"" + ++version + "\""));
+        sh(1, "ccs_tool update /tmp/next.conf");
+    }
+
+    void write(int node, String file, String text) {
+        sh(node, "cat > " + file + " <<'END'\n" + text + "\nEND\n");
     }
 
     String clustat() {

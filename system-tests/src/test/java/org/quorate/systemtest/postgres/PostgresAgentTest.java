@@ -1,38 +1,20 @@
-package org.quorate.rgmanager.agents;
+package org.quorate.systemtest.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.rgmanager.agents.PostgresNodes.Node;
 
-/** The {@code postgres} agent on real servers. */
+/** The elections and copies of the {@code postgres} agent, on real servers. */
+@Tag("installed")
 @Tag("nightly")
-class PostgresAgentTest {
+class PostgresAgentTest extends OnPostgresNodes {
     private static final int KILLED_WHILE_WAITING = 143;
-
-    @TempDir
-    Path folder;
-
-    private PostgresNodes cluster;
-    private Node a;
-    private Node b;
-    private Node c;
-
-    @AfterEach
-    void close() {
-        if (cluster != null) {
-            cluster.close();
-        }
-    }
 
     @Test
     void switchesOverWithoutCopying() throws IOException {
@@ -113,7 +95,7 @@ class PostgresAgentTest {
         assertThat(b.note()).isEqualTo("may lack commits; waiting for " + a.name + ", or for " + c.name);
 
         c.succeeds("start");
-        cluster.checkUntil(() -> b.score() >= 0);
+        cluster.checkUntil(() -> b.score() >= 0 && c.note().equals("ready to be promoted"));
         cluster.promote(b);
         assertThat(b.rows()).isEqualTo("1");
     }
@@ -228,6 +210,8 @@ class PostgresAgentTest {
     void clonesAReplicaAgainWhoseWalIsGone() throws IOException {
         create(2, "on").form();
         b.succeeds("stop");
+        a.sql("alter system set max_slot_wal_keep_size = '4MB'");
+        a.sql("select pg_reload_conf()");
         cluster.check();
         for (int i = 0; i < 12; i++) {
             a.sql("select pg_logical_emit_message(true, 'x', ''), pg_switch_wal()");
@@ -259,7 +243,7 @@ class PostgresAgentTest {
     void clonesAPrimaryWhoseTimelineNumberWasUsedAgain() throws IOException {
         create(2, "on").form();
         a.succeeds("demote");
-        cluster.notifyAll("pre", "promote");
+        cluster.announce(b);
         b.succeeds("promote");
         b.sql("set synchronous_commit = local; insert into t values (99)");
         b.cutPower();
@@ -272,21 +256,5 @@ class PostgresAgentTest {
         cluster.awaitSynchronous(b);
         cluster.checkUntil(() -> b.rows().equals("1"));
         assertThat(b.log()).doesNotContain("rewinding");
-    }
-
-    private PostgresNodes create(int count, String synchronous) throws IOException {
-        cluster = new PostgresNodes(folder, count, synchronous);
-        a = cluster.node(1);
-        b = cluster.node(2);
-        c = count > 2 ? cluster.node(3) : null;
-        return cluster;
-    }
-
-    private void assertCannotBePromoted(Node node) {
-        cluster.check();
-        assertThat(node.score()).isNegative();
-        var outcome = node.call("promote", Map.of());
-        assertThat(outcome.status()).isEqualTo(1);
-        assertThat(outcome.output()).contains("cannot promote");
     }
 }

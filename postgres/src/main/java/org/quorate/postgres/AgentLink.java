@@ -1,0 +1,146 @@
+package org.quorate.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.quorate.postgres.core.Call;
+import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.host.Proc;
+import org.quorate.time.Clock;
+import org.quorate.time.Moment;
+
+/**
+ * The conversation with the agent, in lines over two FIFOs. The agent runs as root, and does for the supervisor what
+ * needs root or rgmanager.
+ *
+ * <p>The agent sends {@code call TOKEN ACTION INSTANCES PASSWORD [CANDIDATE]}. The supervisor replies with
+ * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
+ * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
+ * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD} and {@code rewinding yes|no}.
+ */
+final class AgentLink {
+    private static final String CALL = "call ";
+    private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+    private final String resource;
+    private final PrintStream out;
+    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    /** A call that came while another was in progress. */
+    private Optional<String> early = Optional.empty();
+    private Moment lastSent = Clock.MONOTONIC.now();
+
+    /** The agent of the current call was killed, and the next one has come. */
+    static final class Abandoned extends Exception {
+        private static final long serialVersionUID = 1;
+    }
+
+    /**
+     * A call of the agent.
+     *
+     * @param password empty if the agent has not derived it this time
+     */
+    record Request(Call call, Optional<String> password) {}
+
+    AgentLink(String resource, InputStream in, OutputStream out) {
+        this.resource = resource;
+        this.out = new PrintStream(out, true, UTF_8);
+        Thread.ofPlatform().daemon().name("agent").start(() ->
+                new BufferedReader(new InputStreamReader(in, UTF_8)).lines().forEach(lines::add));
+    }
+
+    /** The next call; empty if none comes in time. */
+    Optional<Request> awaitCall(Duration limit) throws InterruptedException {
+        String line = early.isPresent() ? early.get() : lines.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
+        early = Optional.empty();
+        if (line == null || !line.startsWith(CALL)) {
+            return Optional.empty();
+        }
+        var words = line.split(" ", 6);
+        send("begin " + words[1]);
+        return Optional.of(new Request(new Call(Call.Action.valueOf(words[2]), words.length > 5 ? words[5].strip() : "",
+                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), Optional.of(words[4]).filter(w -> !w.equals("-"))));
+    }
+
+    /** Waits, and shows the agent that the call goes on. */
+    void pause(Duration span) throws InterruptedException, Abandoned {
+        if (!Clock.MONOTONIC.now().isBefore(lastSent.plus(HEARTBEAT))) {
+            send("alive");
+        }
+        take(lines.poll(span.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    private String take(String line) throws Abandoned {
+        if (line != null && line.startsWith(CALL)) {
+            early = Optional.of(line);
+            throw new Abandoned();
+        }
+        return line;
+    }
+
+    /** Empty if rgmanager does not answer. */
+    Optional<ClusterView> read() throws InterruptedException, Abandoned, IOException {
+        var answer = ask("read");
+        return answer.isEmpty() ? Optional.empty() : Optional.of(ViewText.parse(resource, answer.get()));
+    }
+
+    void put(ClusterView.Value value) throws IOException, InterruptedException, Abandoned {
+        String name = value.attribute().nameFor(resource);
+        order("put " + value.node() + " " + name + " " + value.text().substring(0, Math.min(value.text().length(),
+                ViewText.LONGEST - name.length())), "cannot set " + name);
+    }
+
+    void store(PrimaryRecord record) throws IOException, InterruptedException, Abandoned {
+        order("store " + record.text(), "the cluster has not stored the record");
+    }
+
+    /** The note is beside the data directory, since pg_rewind would remove it from there. */
+    void noteRewinding(boolean begins) throws IOException, InterruptedException, Abandoned {
+        order("rewinding " + (begins ? "yes" : "no"), "cannot note the rewind");
+    }
+
+    void say(Step.Say say) {
+        send("log " + (say.warning() ? "warning " : "notice ") + say.text());
+    }
+
+    /** rgmanager checks the instance as soon as the process exits. */
+    void end(Step.Answer answer, Optional<Proc> process) {
+        send("end " + answer.result() + " " + process.map(Proc::pid).orElse(0L) + " " + answer.why());
+    }
+
+    private void order(String request, String failure) throws IOException, InterruptedException, Abandoned {
+        if (ask(request).isEmpty()) {
+            throw new IOException(failure);
+        }
+    }
+
+    private Optional<List<String>> ask(String request) throws InterruptedException, Abandoned {
+        send(request);
+        var answer = new ArrayList<String>();
+        String line;
+        while (!(line = take(lines.take())).startsWith("done ")) {
+            answer.add(line);
+        }
+        return line.equals("done 0") ? Optional.of(answer) : Optional.empty();
+    }
+
+    private void send(String line) {
+        byte[] bytes = (line.replaceAll("\\p{Cntrl}", " ") + "\n").getBytes(UTF_8);
+        // In one write, so that it does not mix with the agent's own lines in that FIFO.
+        out.write(bytes, 0, bytes.length);
+        lastSent = Clock.MONOTONIC.now();
+    }
+}

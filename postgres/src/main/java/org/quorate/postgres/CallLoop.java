@@ -1,0 +1,207 @@
+package org.quorate.postgres;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.postgres.core.Call;
+import org.quorate.postgres.core.Instance;
+import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Facts;
+import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Source;
+import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.data.CopyJobs;
+import org.quorate.postgres.data.DataDirectory;
+import org.quorate.postgres.host.Failures;
+import org.quorate.postgres.host.Log;
+import org.quorate.postgres.host.Proc;
+import org.quorate.postgres.host.Programs;
+import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.server.LocalServer;
+import org.quorate.time.Clock;
+
+/** Observes, asks the core and carries out its steps, until a call of the agent has its answer. */
+final class CallLoop {
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(3);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+    /** How often a long call finds out whether the server hangs. */
+    private static final Duration PROBES = Duration.ofSeconds(3);
+    /** A pause is this part of the call's age. */
+    private static final int PAUSES_AN_AGE = 25;
+
+    private final Resource resource;
+    private final AgentLink agent;
+    private final Instance core;
+    private final DataDirectory directory;
+    private final LocalServer server;
+    private final CopyJobs jobs;
+    /** The cluster as it was last read, with this supervisor's writes since. */
+    private Optional<ClusterView> view = Optional.empty();
+    private Optional<Source> source = Optional.empty();
+    /** The last failure that was logged; each check would repeat it. */
+    private String logged = "";
+    /** The role at the last observation, and the postmaster that had it. */
+    private volatile Map.Entry<Instance.Role, Optional<Proc>> role = Map.entry(Instance.Role.NONE, Optional.empty());
+
+    CallLoop(Resource resource, AgentLink agent) {
+        this.resource = resource;
+        this.agent = agent;
+        core = new Instance(resource.options());
+        var programs = new Programs(resource);
+        directory = new DataDirectory(resource, programs);
+        server = new LocalServer(resource, programs, directory);
+        jobs = new CopyJobs(resource, programs);
+    }
+
+    /** For any thread. */
+    Instance.Role role() {
+        var last = role;
+        return last.getValue().filter(process -> process.serves(resource.data())).isPresent() ? last.getKey()
+                : Instance.Role.NONE;
+    }
+
+    void serve(AgentLink.Request request) throws InterruptedException {
+        var call = request.call();
+        core.begin(call);
+        source = Optional.empty();
+        Step.Answer answer;
+        try {
+            if (request.password().isPresent()) {
+                server.usePassword(request.password().get());
+            }
+            server.begin();
+            view = agent.read();
+            answer = answer(call);
+        } catch (AgentLink.Abandoned _) {
+            core.interrupted();
+            return;
+        } catch (IOException unobservable) {
+            core.interrupted();
+            answer = new Step.Answer(Step.Result.FAILURE, Failures.describe(unobservable));
+        }
+        // The end of a copy is as good a reason for a check as the end of the server.
+        agent.end(answer, jobs.process().or(server::process));
+    }
+
+    private Step.Answer answer(Call call) throws IOException, InterruptedException, AgentLink.Abandoned {
+        boolean urgent = !List.of(Call.Action.STATUS, Call.Action.DEMOTE, Call.Action.STOP).contains(call.action());
+        var nextProbe = urgent ? call.began().plus(PROBES) : call.began();
+        while (true) {
+            if (!Clock.MONOTONIC.now().isBefore(nextProbe)) {
+                server.probe(call.isCheck());
+                nextProbe = Clock.MONOTONIC.now().plus(PROBES);
+            }
+            var facts = observe(call);
+            for (var step : core.next(facts, Clock.MONOTONIC.now())) {
+                if (step instanceof Step.Answer answer) {
+                    noteRole(new Facts(view, facts.data(), facts.server(), facts.job(), source));
+                    logged = call.isCheck() ? "" : logged;
+                    return answer;
+                }
+                try {
+                    take(step, call, facts);
+                } catch (IOException failure) {
+                    return failed(core.failed(facts, step, Failures.describe(failure)));
+                }
+            }
+            agent.pause(Duration.ZERO);
+        }
+    }
+
+    private Step.Answer failed(Step.Answer answer) {
+        boolean repeated = answer.result() != Step.Result.FAILURE && answer.why().equals(logged);
+        logged = answer.why();
+        return repeated ? new Step.Answer(answer.result(), "") : answer;
+    }
+
+    private Facts observe(Call call) throws IOException {
+        server.locate();
+        var job = jobs.observe();
+        Data data;
+        try {
+            data = directory.observe(view.map(cluster -> cluster.record().timeline()).orElse(0));
+        } catch (IOException unreadable) {
+            // A server must be stopped whatever has become of its files, and a copy may be about to replace them.
+            data = Optional.of(directory.unreadable()).filter(some -> call.action() == Call.Action.STOP
+                    || call.action() == Call.Action.DEMOTE || job.state() != Job.State.NONE
+                    || some.has(Data.Flag.CLONE_REQUEST) || some.has(Data.Flag.REWINDING))
+                    .orElseThrow(() -> unreadable);
+        }
+        var facts = new Facts(view, data, server.observe(data, call.isCheck()), job, source);
+        noteRole(facts);
+        return facts;
+    }
+
+    /** Without rgmanager the role stays, as the service does. */
+    private void noteRole(Facts facts) {
+        if (view.isPresent()) {
+            role = Map.entry(core.role(facts), server.process());
+        }
+    }
+
+    private void take(Step step, Call call, Facts facts) throws IOException, InterruptedException, AgentLink.Abandoned {
+        switch (step) {
+            case Step.Put(var value) -> {
+                agent.put(value);
+                view = view.map(cluster -> cluster.with(value));
+            }
+            case Step.Store(var record) -> {
+                agent.store(record);
+                view = view.map(cluster -> cluster.with(record));
+            }
+            case Step.WriteMark(var mark) -> directory.write(mark);
+            case Step.RemoveRequests() -> directory.removeRequests();
+            case Step.StartServer(boolean asStandby) -> server.start(asStandby, view.orElseThrow().self());
+            case Step.Configure(var wiring) -> server.configure(wiring, view.orElseThrow().self());
+            case Step.StopServer(var force) -> server.stop(force);
+            case Step.StopReceiver() -> server.stopReceiver();
+            case Step.ResumeReplay() -> server.resumeReplay();
+            case Step.Promote() -> server.promote();
+            case Step.Checkpoint(int times) -> server.checkpoint(times);
+            case Step.EnsureRole() -> server.ensureRole();
+            case Step.CreateSlot(var name) -> server.createSlot(name);
+            case Step.AdvanceSlot(var name, long position) -> server.advanceSlot(name, position);
+            case Step.DropSlot(var name) -> server.dropSlot(name);
+            case Step.RememberSlots(var names) -> directory.rememberSlots(names);
+            case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record));
+            case Step.StartClone start -> jobs.clone(start);
+            case Step.StartRewind(var record) -> {
+                boolean fromArchive = server.hasArchive();
+                agent.noteRewinding(true);
+                jobs.rewind(record, fromArchive);
+            }
+            case Step.AcceptCopy(var mark) -> {
+                jobs.accept(mark);
+                forgetRewind(facts);
+            }
+            case Step.InstallClone() -> {
+                forgetRewind(facts);
+                jobs.install();
+            }
+            case Step.EndJob() -> jobs.end();
+            case Step.Say say -> {
+                Log.write(say.text());
+                agent.say(say);
+            }
+            case Step.Await(boolean cluster) -> await(call, cluster);
+            case Step.Answer _ -> throw new AssertionError("an answer is no action");
+        }
+    }
+
+    private void forgetRewind(Facts facts) throws IOException, InterruptedException, AgentLink.Abandoned {
+        if (facts.data().has(Data.Flag.REWINDING)) {
+            agent.noteRewinding(false);
+        }
+    }
+
+    private void await(Call call, boolean cluster) throws IOException, InterruptedException, AgentLink.Abandoned {
+        agent.pause(Duration.ofNanos(Math.clamp(call.began().until(Clock.MONOTONIC.now()).toNanos() / PAUSES_AN_AGE,
+                SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos())));
+        if (cluster) {
+            view = agent.read();
+        }
+    }
+}

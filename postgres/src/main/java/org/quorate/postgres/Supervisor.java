@@ -1,0 +1,49 @@
+package org.quorate.postgres;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import org.quorate.postgres.host.Failures;
+import org.quorate.postgres.host.Log;
+import org.quorate.postgres.host.Resource;
+
+/** The program {@code postgres-supervisor}. Only the agent starts it, with the two FIFOs as input and output. */
+public final class Supervisor {
+    /** How often an idle supervisor looks whether its instance is still started. */
+    private static final Duration IDLE = Duration.ofSeconds(5);
+
+    private Supervisor() {}
+
+    /** Runs it. */
+    public static void main(String[] args) throws InterruptedException {
+        if (System.getenv("work") == null) {
+            System.err.println("postgres-supervisor: only the agent postgres starts this program");
+            System.exit(2);
+        }
+        // After an internal error the next check starts a new supervisor, which the threads of this one must not delay.
+        Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
+            Log.write("internal error");
+            failure.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
+        var resource = Resource.of(System.getenv());
+        var agent = new AgentLink(resource.name(), System.in, new FileOutputStream(FileDescriptor.out));
+        var loop = new CallLoop(resource, agent);
+        if (resource.rolePort() != 0) {
+            try {
+                RoleEndpoint.start(resource.rolePort(), loop::role);
+            } catch (IOException taken) {
+                Log.write("cannot listen on role_port " + resource.rolePort() + ": " + Failures.describe(taken));
+            }
+        }
+        // The agent of an older release knows nothing of this process, and only removes that file when it stops.
+        do {
+            for (var call = agent.awaitCall(IDLE); call.isPresent(); call = agent.awaitCall(IDLE)) {
+                loop.serve(call.get());
+            }
+        } while (Files.exists(resource.work().resolveSibling("started")));
+        Runtime.getRuntime().halt(0);
+    }
+}

@@ -1,0 +1,184 @@
+package org.quorate.postgres.core;
+
+import java.util.Optional;
+import org.quorate.postgres.core.fact.Attribute;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.NodeState;
+import org.quorate.postgres.core.fact.Server.Phase;
+import org.quorate.postgres.core.fact.Upkeep;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.step.Step;
+
+/** The checks of an instance that is not the primary: it follows one, or takes part in the election of the next. */
+final class Replica {
+    private final Shutdown shutdown;
+    private final Repairs repairs;
+    private final Following following;
+    /** Whether another node's promotion has been announced since this one last had a server. */
+    private boolean yielded;
+
+    Replica(Shutdown shutdown, Findings findings) {
+        this.shutdown = shutdown;
+        repairs = new Repairs(shutdown);
+        following = new Following(shutdown, repairs, findings);
+    }
+
+    Round next(Round round) {
+        if (round.facts.job().state() != Job.State.NONE || round.data().content() == Data.Content.CLONE) {
+            return repairs.tendJob(round);
+        }
+        if (round.data().isForced()) {
+            return standForced(round);
+        }
+        if (round.record().generation() == 0) {
+            return FirstStart.tend(round);
+        }
+        var copy = Copy.of(round);
+        var repair = repairs.due(round, copy);
+        if (repair.isPresent() && round.hasLeader()) {
+            return repairs.begin(round, copy, repair.get());
+        }
+        if (copy.kind() == Copy.Kind.FOREIGN) {
+            return idle(round, round.options.data() + " " + copy.why()
+                    + "; move its content away to make this node a replica");
+        }
+        if (copy.needsClone() || copy.kind() != Copy.Kind.OURS && copy.kind() != Copy.Kind.UNMARKED) {
+            return idle(round, Survey.waitingFor(round.record(), round.record().members()));
+        }
+        return dueMark(round, copy).map(mark -> round.then(new Step.WriteMark(mark)))
+                .orElseGet(() -> tendServer(round, copy));
+    }
+
+    private static Round idle(Round round, String note) {
+        return Findings.withdraw(round.standBy(NodeState.NONE, note)).succeed();
+    }
+
+    private static Round standForced(Round round) {
+        if (round.hasLeader()) {
+            return round.warn("removing " + round.options.data() + "/quorate.promote, because "
+                    + round.record().primary() + " is the primary").then(new Step.RemoveRequests());
+        }
+        return FirstStart.againstAdoption(round).map(why -> idle(round, why)).orElseGet(() -> round
+                .publish(NodeState.NONE).score(Scores.FORCED).note("quorate.promote makes it the next primary")
+                .succeed());
+    }
+
+    private static Optional<Mark> dueMark(Round round, Copy copy) {
+        // A promotion whose call was cut short may still finish, and only its mark explains the missing standby.signal.
+        if (copy.kind() != Copy.Kind.OURS
+                || copy.mark().phase() == Mark.Phase.PROMOTING && !round.server().is(Phase.ABSENT)) {
+            return Optional.empty();
+        }
+        var mark = copy.mark();
+        var due = mark;
+        if (copy.isNamed() && round.data().has(Data.Flag.BACKUP)) {
+            due = Mark.of(mark.generation(), Mark.Phase.RESTORED);
+        } else if (copy.isForked()) {
+            // If its promotion has failed before it wrote anything, it is a member like any other.
+            boolean unchanged = round.server().is(Phase.ABSENT) && round.data().timeline() == mark.detail();
+            due = unchanged ? Mark.of(mark.generation(), Mark.Phase.FOLLOWING) : mark;
+        } else if (round.hasLeader()) {
+            due = copy.isListed() || !copy.isNamed() ? copy.currentMark() : mark;
+        } else if (copy.isListed() && mark.generation() < round.record().generation()
+                && mark.phase() != Mark.Phase.FORKED) {
+            due = new Mark(mark.generation(), Mark.Phase.CARRIED, round.record().generation());
+        }
+        return Optional.of(due).filter(other -> !other.equals(mark));
+    }
+
+    private Round tendServer(Round round, Copy copy) {
+        var server = round.server();
+        boolean announced = round.call.action() == Call.Action.PRE_PROMOTE;
+        boolean another = announced && !round.call.candidate().equals(round.self());
+        yielded = !server.ours() && (announced ? another : yielded);
+        // With two nodes the next primary needs this one for its first commit. With more, the start can wait.
+        boolean needed = round.hasLeader() || yielded && (!announced || round.record().members().size() < 2);
+        if (copy.isResumable() && !server.ours() && !(needed && server.is(Phase.ABSENT))) {
+            return rest(round, copy);
+        }
+        if (shutdown.isUnderWay() || round.upkeep().filter(Upkeep::belowLimits).isPresent()) {
+            return shutdown.advance(round.publish(stateWithoutPosition(copy))).awaitOrSucceed();
+        }
+        if (server.is(Phase.ABSENT)) {
+            following.reset();
+            // The end of a primary that has stopped cleanly stays where it is.
+            return (copy.isResumable() ? round : round.publish(stateWithoutPosition(copy)))
+                    .then(new Step.StartServer(true));
+        }
+        if (server.is(Phase.STARTING, Phase.RECOVERING) && round.call.action() == Call.Action.START
+                && round.isPatient()) {
+            return round.await();
+        }
+        return round.hasLeader() ? following.next(round, copy) : elect(round, copy);
+    }
+
+    private static NodeState stateWithoutPosition(Copy copy) {
+        return copy.kind() == Copy.Kind.OURS && !copy.isForked() && copy.isListed() == copy.isNamed()
+                ? NodeState.REPLICA : NodeState.NONE;
+    }
+
+    /** The last primary has stopped cleanly, and starts no standby as long as it may be promoted again. */
+    private Round rest(Round round, Copy copy) {
+        if (!round.server().is(Phase.ABSENT)) {
+            shutdown.advance(round);
+        }
+        if (round.hasLeader()) {
+            return round.standBy(NodeState.REPLICA, "its archiver is finishing").awaitOrSucceed();
+        }
+        return Findings.withdraw(stand(round, copy, Optional.of(round.data().control().reached()))).succeed();
+    }
+
+    /** Publishes the end of its WAL, and stands as a candidate if the running instances have every commit. */
+    private Round elect(Round round, Copy copy) {
+        following.reset();
+        if (!copy.isListed()) {
+            return round.configure(Wiring.DETACHED).standBy(stateWithoutPosition(copy),
+                    Survey.waitingFor(round.record(), round.record().members())).succeed();
+        }
+        if (!WalEnd.detach(round).isEmpty()) {
+            return round.awaitOrSucceed();
+        }
+        if (round.call.action() == Call.Action.PRE_PROMOTE && round.call.candidate().equals(round.self())) {
+            return round.succeed();
+        }
+        var published = round.view().state(round.self());
+        var end = WalEnd.of(round).or(() -> Optional.of(published.position()).filter(position ->
+                round.isRecordsPrimary() && published.equals(NodeState.at(round.record().generation(), position))));
+        if (end.isEmpty() && round.server().session().isPresent() && round.isPatient()) {
+            return round.await();
+        }
+        stand(round, copy, end).put(Attribute.SLOTS, "");
+        return round.succeed();
+    }
+
+    private static Round stand(Round round, Copy copy, Optional<Long> end) {
+        var record = round.record();
+        round.publish(end.filter(_ -> !copy.isForked()).map(position -> NodeState.at(record.generation(), position))
+                .orElse(stateWithoutPosition(copy)));
+        if (round.call.action() == Call.Action.PRE_PROMOTE) {
+            return round;
+        }
+        var survey = Survey.of(round.view(), copy);
+        var mistake = Findings.mistake(round);
+        if (round.options.rulesOut(round.self())) {
+            return round.score(Scores.NEVER).note("is never promoted");
+        }
+        if (!survey.possible() || mistake.isPresent()) {
+            return round.score(Scores.UNFIT).note(mistake.orElse(Survey.waitingFor(record, survey.missing())));
+        }
+        return round.score(score(round, copy, end.isPresent()))
+                .note(end.isPresent() ? "ready to be promoted" : "replaying its WAL");
+    }
+
+    private static long score(Round round, Copy copy, boolean ready) {
+        if (copy.isResumable()) {
+            return Scores.PRIMARY;
+        }
+        if (round.isRecordsPrimary()) {
+            return Scores.afterCrash(round.options, ready);
+        }
+        return ready ? Scores.ofMember(round.server()) : Scores.REPLAYING;
+    }
+}

@@ -1,0 +1,148 @@
+package org.quorate.postgres.core;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.postgres.core.fact.Attribute;
+import org.quorate.postgres.core.fact.NodeState;
+import org.quorate.postgres.core.fact.Upkeep;
+import org.quorate.postgres.core.fact.Upkeep.Slot;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.step.Step;
+
+/**
+ * Replication slots. The primary has a physical one for each replica, and publishes all of its slots. Each replica
+ * keeps a copy of the physical ones, so that they survive a failover, and drops what the primary no longer has.
+ */
+final class Slots {
+    private static final String PREFIX = "quorate_";
+    private static final int LONGEST_STEM = 46;
+    /** Positions are published in steps of 16 MiB, so that the attribute changes seldom. */
+    private static final int STEP_BITS = 24;
+    /** An attribute has at most 1024 characters, with its name. */
+    private static final int LONGEST_LIST = 900;
+    /** In the list, says that there is a logical slot for PostgreSQL to copy. No slot can have this name. */
+    private static final String FAILOVER = "+failover";
+    private static final Pattern ENTRY = Pattern.compile("([a-z0-9_]+):([0-9]{1,11})");
+
+    private Slots() {}
+
+    /** The name of a node's slot; PostgreSQL allows only lower-case letters, digits and underscores. */
+    static String nameOf(String node) {
+        String stem = node.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
+        stem = stem.substring(0, Math.min(stem.length(), LONGEST_STEM));
+        return PREFIX + stem + (stem.equals(node) ? "" : "_" + Integer.toHexString(node.hashCode()));
+    }
+
+    static List<String> namesOf(List<String> nodes) {
+        return nodes.stream().map(Slots::nameOf).toList();
+    }
+
+    static void tendPrimary(Round round, Upkeep upkeep) {
+        var view = round.view();
+        var others = view.nodes().stream().filter(node -> !node.equals(round.self())).toList();
+        var kept = new ArrayList<Slot>();
+        for (var slot : upkeep.slots()) {
+            if (slot.name().startsWith(PREFIX) && !slot.active()
+                    && (slot.lost() || !namesOf(others).contains(slot.name()))) {
+                round.then(new Step.DropSlot(slot.name()));
+            } else {
+                kept.add(slot);
+            }
+        }
+        round.put(Attribute.SLOTS, list(round, kept));
+        remember(round, kept.stream().map(Slot::name));
+        // An agent of release 0.3.0 publishes no settings, and would never use its slot.
+        others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)
+                        && !view.value(node, Attribute.SETTINGS).isEmpty()).map(Slots::nameOf)
+                .filter(name -> kept.stream().noneMatch(slot -> slot.name().equals(name)))
+                .forEach(name -> round.then(new Step.CreateSlot(name)));
+    }
+
+    /** It begins with a slot for the primary itself, whose rewind will need the WAL since its last checkpoint. */
+    private static String list(Round round, List<Slot> slots) {
+        var text = new StringBuilder(nameOf(round.self()) + ":" + (round.data().control().redo() >> STEP_BITS));
+        if (slots.stream().anyMatch(Slots::isCopied)) {
+            text.append(' ').append(FAILOVER);
+        }
+        slots.stream().filter(slot -> slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0 && !slot.lost())
+                .sorted(Comparator.comparing(slot -> !slot.name().startsWith(PREFIX)))
+                .map(slot -> " " + slot.name() + ":" + (slot.restart() >> STEP_BITS))
+                .forEach(entry -> text.append(text.length() + entry.length() <= LONGEST_LIST ? entry : ""));
+        return text.toString();
+    }
+
+    private static boolean isCopied(Slot slot) {
+        return slot.kind() == Upkeep.Kind.FAILOVER || slot.kind() == Upkeep.Kind.SYNCED;
+    }
+
+    /** The slots of these members, if a logical consumer could otherwise get a change that a failover loses. */
+    static List<String> awaited(Round round, List<String> members) {
+        var slots = round.upkeep().map(Upkeep::slots).orElse(List.of());
+        return slots.stream().noneMatch(Slots::isCopied) ? List.of() : slots.stream().filter(Slot::active)
+                .map(Slot::name).filter(namesOf(members)::contains).toList();
+    }
+
+    /** How a replica connects to the primary. */
+    static Wiring.Upstream upstream(Round round) {
+        var record = round.record();
+        String slot = published(round).containsKey(nameOf(round.self())) ? nameOf(round.self()) : "";
+        return new Wiring.Upstream(record.primary(), record.port(), true, slot,
+                !slot.isEmpty() && words(round).contains(FAILOVER));
+    }
+
+    /** A slot that somebody has created on the replica itself is left alone. */
+    static void tendReplica(Round round, Upkeep upkeep) {
+        var wanted = published(round);
+        if (wanted.isEmpty()) {
+            return;
+        }
+        wanted.remove(nameOf(round.self()));
+        var missing = new TreeSet<>(wanted.keySet());
+        var known = new TreeSet<>(wanted.keySet());
+        long replayed = WalEnd.replayed(round);
+        for (var slot : upkeep.slots()) {
+            boolean copy = slot.kind() == Upkeep.Kind.PHYSICAL && wanted.containsKey(slot.name());
+            missing.remove(slot.name());
+            if (!copy && !round.data().slots().contains(slot.name())) {
+                continue;
+            }
+            known.add(slot.name());
+            if (slot.active() || slot.kind() == Upkeep.Kind.SYNCED && words(round).contains(FAILOVER)) {
+                continue;
+            }
+            if (!copy || slot.lost() || slot.restart() == 0) {
+                round.then(new Step.DropSlot(slot.name()));
+            } else if (slot.restart() < Math.min(wanted.get(slot.name()), replayed)) {
+                round.then(new Step.AdvanceSlot(slot.name(), Math.min(wanted.get(slot.name()), replayed)));
+            }
+        }
+        remember(round, known.stream());
+        missing.forEach(name -> round.then(new Step.CreateSlot(name)));
+    }
+
+    private static void remember(Round round, Stream<String> names) {
+        var sorted = names.sorted().toList();
+        if (!sorted.equals(round.data().slots())) {
+            round.then(new Step.RememberSlots(sorted));
+        }
+    }
+
+    private static List<String> words(Round round) {
+        return List.of(round.view().value(round.record().primary(), Attribute.SLOTS).split(" "));
+    }
+
+    private static SortedMap<String, Long> published(Round round) {
+        var positions = new TreeMap<String, Long>();
+        words(round).stream().map(ENTRY::matcher).filter(Matcher::matches)
+                .forEach(entry -> positions.put(entry.group(1), Long.parseLong(entry.group(2)) << STEP_BITS));
+        return positions;
+    }
+}

@@ -1,0 +1,34 @@
+package org.quorate.postgres.core.fact;
+
+/** The attributes that a node has for a database while its instance runs. */
+public enum Attribute {
+    /** A {@link NodeState}. */
+    STATE("postgres-", "-state"),
+    /** For rgmanager's choice of the primary. */
+    SCORE("master-", ""),
+    /** For clustat. */
+    NOTE("note-", ""),
+    /** The bytes that a replica has yet to replay; the primary writes it. */
+    LAG("lag-", ""),
+    /** 1 on the nodes to which readers should go; the primary writes it. */
+    READABLE("readable-", ""),
+    /** For {@code quorate check}. */
+    FINDINGS("findings-", ""),
+    /** The primary's replication slots. */
+    SLOTS("postgres-", "-slots"),
+    /** A digest of each setting in the node's configuration files. */
+    SETTINGS("postgres-", "-settings");
+
+    private final String prefix;
+    private final String suffix;
+
+    Attribute(String prefix, String suffix) {
+        this.prefix = prefix;
+        this.suffix = suffix;
+    }
+
+    /** Its name for the resource with this name. */
+    public String nameFor(String resource) {
+        return prefix + resource + suffix;
+    }
+}

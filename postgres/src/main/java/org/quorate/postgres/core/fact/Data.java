@@ -1,0 +1,60 @@
+package org.quorate.postgres.core.fact;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The data directory.
+ *
+ * @param timeline the newest one of which it has WAL
+ * @param forks    where the timeline of the record leaves each of its ancestors; empty until that history is fetched
+ * @param slots    the replication slots that belong to the primary, and so may be dropped on a replica
+ */
+public record Data(Content content, Control control, Optional<Mark> mark, List<Flag> flags, int timeline,
+        SortedMap<Integer, Long> forks, List<String> slots) {
+    public Data {
+        flags = List.copyOf(flags);
+        slots = List.copyOf(slots);
+    }
+
+    /** The kind of its content. */
+    public enum Content {
+        EMPTY,
+        DATABASE,
+        /** A complete clone that has not replaced the old content yet. */
+        CLONE,
+        OTHER
+    }
+
+    /** A file whose existence says something. */
+    public enum Flag {
+        STANDBY_SIGNAL,
+        /** {@code backup_label}: no server has run on it since it was copied. */
+        BACKUP,
+        /** {@code recovery.signal}: a restore waits for its recovery. */
+        RECOVERY_SIGNAL,
+        /** A rewind has begun, and has not finished. */
+        REWINDING,
+        /** {@code quorate.promote}. */
+        PROMOTE_REQUEST,
+        /** {@code quorate.clone}. */
+        CLONE_REQUEST
+    }
+
+    /** Without a database. */
+    public static Data of(Content content, List<Flag> flags) {
+        return new Data(content, Control.NONE, Optional.empty(), flags, 0, new TreeMap<>(), List.of());
+    }
+
+    /** Whether the file exists. */
+    public boolean has(Flag flag) {
+        return flags.contains(flag);
+    }
+
+    /** Whether an administrator has ordered that this copy become the database. */
+    public boolean isForced() {
+        return content == Content.DATABASE && has(Flag.PROMOTE_REQUEST);
+    }
+}

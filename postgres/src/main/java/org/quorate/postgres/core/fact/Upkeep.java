@@ -1,0 +1,40 @@
+package org.quorate.postgres.core.fact;
+
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The server's slots and settings.
+ *
+ * @param roleCurrent    whether the role for replication is known to have today's password
+ * @param files          the settings in the administrator's files, by name
+ * @param mistake        the place of a mistake that makes the server ignore those files; else empty
+ * @param pendingRestart the settings whose change needs a restart
+ * @param belowLimits    whether a setting is lower than the primary's, so that a standby cannot go on
+ * @param commitsWait    false if {@code synchronous_commit} lets commits ignore the replicas by default
+ */
+public record Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, String> files, String mistake,
+        List<String> pendingRestart, boolean belowLimits, boolean commitsWait) {
+    public Upkeep {
+        slots = List.copyOf(slots);
+        pendingRestart = List.copyOf(pendingRestart);
+    }
+
+    /**
+     * A replication slot that is not temporary.
+     *
+     * @param restart the oldest WAL that it keeps; 0 if it keeps none
+     * @param lost    whether PostgreSQL has invalidated it
+     */
+    public record Slot(String name, Kind kind, boolean active, long restart, boolean lost) {}
+
+    /** The kind of a slot. */
+    public enum Kind {
+        PHYSICAL,
+        LOGICAL,
+        /** A logical slot that PostgreSQL 17 or later can copy to its standbys. */
+        FAILOVER,
+        /** Such a copy. */
+        SYNCED
+    }
+}

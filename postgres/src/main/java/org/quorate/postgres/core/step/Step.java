@@ -1,0 +1,97 @@
+package org.quorate.postgres.core.step;
+
+import java.util.List;
+import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.Wiring;
+
+/** An action for the supervisor. It carries out a list of them in order, up to the first that fails. */
+public sealed interface Step {
+    /** Sets an attribute, or deletes it if the text is empty. */
+    record Put(ClusterView.Value value) implements Step {}
+
+    /** Returns once every later primary will read the record. After a failure, it may be stored or not. */
+    record Store(PrimaryRecord record) implements Step {}
+
+    /** Replaces the mark durably, after creating {@code standby.signal} if the mark needs it. */
+    record WriteMark(Mark mark) implements Step {}
+
+    /** Removes {@code quorate.promote} and {@code quorate.clone}. */
+    record RemoveRequests() implements Step {}
+
+    /** Launches the server with {@link Wiring#DETACHED}, without waiting for it. */
+    record StartServer(boolean asStandby) implements Step {}
+
+    /** Gives the server other settings. */
+    record Configure(Wiring wiring) implements Step {}
+
+    /** Tells the server to end, without waiting for it. */
+    record StopServer(Force force) implements Step {}
+
+    /** Ends the WAL receiver, which PostgreSQL leaves running while the replay lags. */
+    record StopReceiver() implements Step {}
+
+    /** Ends a pause of the replay. */
+    record ResumeReplay() implements Step {}
+
+    /** Tells the standby to become a primary once it has replayed its WAL. */
+    record Promote() implements Step {}
+
+    /** Begins so many checkpoints in a row, in the background. */
+    record Checkpoint(int times) implements Step {}
+
+    /** Creates the role for replication, or sets its password. */
+    record EnsureRole() implements Step {}
+
+    /** Creates a physical slot that keeps WAL at once. */
+    record CreateSlot(String name) implements Step {}
+
+    /** Lets a slot give up the WAL before a position. */
+    record AdvanceSlot(String name, long position) implements Step {}
+
+    /** Drops a slot that is not in use. */
+    record DropSlot(String name) implements Step {}
+
+    /** Replaces {@link Data#slots}. */
+    record RememberSlots(List<String> names) implements Step {}
+
+    /** Asks the record's primary whether it can be copied. */
+    record AskSource(PrimaryRecord record) implements Step {}
+
+    /**
+     * Begins a clone of the record's primary.
+     *
+     * @param byCommand   whether to use the administrator's command, if there is one
+     * @param mayDropOld  whether the old copy may be deleted first if there is no room for both
+     */
+    record StartClone(PrimaryRecord record, boolean byCommand, boolean mayDropOld) implements Step {}
+
+    /** Begins to rewind the copy, so that it can follow the record's primary. */
+    record StartRewind(PrimaryRecord record) implements Step {}
+
+    /** Gives the result of a clone or rewind its mark. After a clone, the content is {@link Data.Content#CLONE}. */
+    record AcceptCopy(Mark mark) implements Step {}
+
+    /** Begins to replace the old content by the clone, or goes on with that. */
+    record InstallClone() implements Step {}
+
+    /** Ends the job if it runs, and forgets it. */
+    record EndJob() implements Step {}
+
+    /** Writes a line to rgmanager's log. */
+    record Say(boolean warning, String text) implements Step {}
+
+    /** Pauses briefly before the next observation, which reads the cluster again only if that is asked for. */
+    record Await(boolean cluster) implements Step {}
+
+    /** Ends the call. */
+    record Answer(Result result, String why) implements Step {}
+
+    /** PostgreSQL's fast and immediate shutdown, and SIGKILL for all its processes. */
+    enum Force { FAST, IMMEDIATE, KILL }
+
+    /** The result of a call. */
+    enum Result { SUCCESS, PRIMARY, FAILURE }
+}

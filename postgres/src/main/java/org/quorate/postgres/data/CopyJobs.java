@@ -1,0 +1,213 @@
+package org.quorate.postgres.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.Source;
+import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.host.Failures;
+import org.quorate.postgres.host.Proc;
+import org.quorate.postgres.host.Programs;
+import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.host.TextFiles;
+
+/**
+ * Runs the one job of an instance. The long part of a clone or rewind is a process of its own, which outlives the
+ * supervisor. Work on local files runs in a thread, and a new supervisor takes it up again.
+ */
+public final class CopyJobs {
+    /** As {@code application_name}, so that a copy never counts as a replica that confirms commits. */
+    private static final String APPLICATION = "quorate_copy";
+    private static final String QUESTION = """
+            select system_identifier, timeline_id, (select min(substr(name, 9)) from pg_ls_dir('pg_wal', true, false)
+                name where name ~ '^[0-9A-F]{24}$'), bytes_per_wal_segment
+            from pg_control_system(), pg_control_checkpoint(), pg_control_init();
+            select pg_tablespace_location(oid) from pg_tablespace where pg_tablespace_location(oid) like '/%'""";
+    /** The first line of the note has the job's kind and generation, the second its pid, the third its exit status. */
+    private static final String SCRIPT = "note=$1; shift; echo $$ >> \"$note\"; \"$@\"; echo $? >> \"$note\"";
+
+    private final Resource resource;
+    private final Programs programs;
+    private final Staging staging;
+    private final Path note;
+    /** Has the node's {@link OwnFiles} during a job. */
+    private final Path saved;
+    /** The tablespaces of the primary when it was last asked. */
+    private List<Path> tablespaces = List.of();
+    private Optional<Thread> worker = Optional.empty();
+    /** The job of the worker. Once it has started a process, the note counts instead. */
+    private volatile Job local = Job.NONE;
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** Takes up the process of an earlier supervisor, if there is one. */
+    public CopyJobs(Resource resource, Programs programs) {
+        this.resource = resource;
+        this.programs = programs;
+        staging = new Staging(resource);
+        note = resource.work().resolve("job");
+        saved = resource.work().resolve("saved");
+    }
+
+    /** The job's state. */
+    public Job observe() {
+        if (!local.equals(Job.NONE)) {
+            return local;
+        }
+        boolean runs = process().isPresent();
+        var lines = TextFiles.read(note).lines().toList();
+        if (lines.isEmpty()) {
+            return Job.NONE;
+        }
+        var words = lines.getFirst().split(" ");
+        var kind = Job.Kind.valueOf(words[0]);
+        // A rewind that has found nothing to do leaves a copy that cannot follow.
+        boolean done = lines.size() > 2 && lines.get(2).equals("0")
+                && Files.exists((kind == Job.Kind.CLONE ? staging.filling() : resource.data()).resolve("backup_label"));
+        return new Job(kind, runs ? Job.State.RUNNING : done ? Job.State.SUCCEEDED : Job.State.FAILED,
+                Integer.parseInt(words[1]), "the " + words[0].toLowerCase(Locale.ROOT) + " has failed; see "
+                        + resource.options().log());
+    }
+
+    /** The process of the job, while it runs. */
+    public Optional<Proc> process() {
+        return TextFiles.read(note).lines().skip(1).findFirst().flatMap(Proc::named)
+                .filter(process -> process.worksIn(resource.work()));
+    }
+
+    /** Asks the record's primary, by libpq, so that the options of the connection mean what they do for a replica. */
+    public Source ask(PrimaryRecord record) {
+        List<String> lines;
+        try {
+            lines = programs.output(programs.of(record.version(), "psql"), "-XqAtw", "-c", QUESTION,
+                    address(record) + " connect_timeout=3").lines().toList();
+        } catch (IOException failure) {
+            return new Source("cannot copy from " + record.primary() + ": " + failure.getMessage(), 0);
+        }
+        var fields = lines.getFirst().split("\\|");
+        tablespaces = lines.stream().skip(1).map(Path::of).toList();
+        if (!fields[0].equals(record.system())) {
+            return new Source("the server on " + record.primary() + " has another database", 0);
+        }
+        return new Source(Integer.parseInt(fields[1]) < record.timeline()
+                ? "waiting for the first checkpoint of " + record.primary() : "",
+                ControlFile.segmentStart("00000000" + fields[2], Long.parseLong(fields[3])));
+    }
+
+    private String address(PrimaryRecord record) {
+        return resource.address(record.primary(), record.port(), APPLICATION) + " target_session_attrs=primary";
+    }
+
+    /** Begins a clone; the primary has just been asked. */
+    public void clone(Step.StartClone step) {
+        var record = step.record();
+        inBackground(Job.Kind.CLONE, record.generation(), () -> {
+            saveOwnFiles();
+            staging.prepare(tablespaces, record.version(), step.mayDropOld());
+            // A restore would write into the directories of the old copy's tablespaces.
+            boolean byCommand = step.byCommand() && !resource.cloneCommand().isBlank() && tablespaces.isEmpty();
+            launch(Job.Kind.CLONE, record.generation(), byCommand ? restore() : baseBackup(record));
+        });
+    }
+
+    private List<String> restore() throws IOException {
+        Files.createDirectory(staging.filling());
+        return List.of("env", "PGDATA=" + staging.filling(), "sh", "-ec",
+                resource.cloneCommand() + "\nsync -f \"$PGDATA\"");
+    }
+
+    private List<String> baseBackup(PrimaryRecord record) throws IOException {
+        var command = new ArrayList<>(List.of(programs.of(record.version(), "pg_basebackup"), "-w", "--checkpoint=fast",
+                "--no-manifest", "-D", staging.filling().toString(),
+                "--waldir=" + staging.wal().toRealPath().resolve(Staging.FILLING), "-d", address(record)));
+        tablespaces.forEach(location -> command.add("--tablespace-mapping=" + location.toString().replace("=", "\\=")
+                + "=" + location.resolve(Staging.FILLING).toString().replace("=", "\\=")));
+        return command;
+    }
+
+    /** Begins a rewind. With {@code fromArchive}, WAL that is missing is fetched by the {@code restore_command}. */
+    public void rewind(PrimaryRecord record, boolean fromArchive) throws IOException {
+        var command = new ArrayList<>(List.of(programs.of(record.version(), "pg_rewind"), "--no-ensure-shutdown", "-D",
+                resource.data().toString(), "--source-server=" + address(record)));
+        if (fromArchive) {
+            command.addAll(List.of("--restore-target-wal", "--config-file=" + resource.config()));
+        }
+        saveOwnFiles();
+        launch(Job.Kind.REWIND, record.generation(), command);
+    }
+
+    /** After a job that has failed, the directory may have lost them already. */
+    private void saveOwnFiles() throws IOException {
+        if (!Files.exists(saved)) {
+            OwnFiles.copy(resource.data(), saved);
+        }
+    }
+
+    private void launch(Job.Kind kind, int generation, List<String> command) throws IOException {
+        TextFiles.write(note, kind + " " + generation + "\n");
+        var process = programs.detach(SCRIPT, Stream.concat(Stream.of(note.toString()), command.stream()).toList());
+        while (process.isAlive() && TextFiles.read(note).lines().count() < 2) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+        }
+    }
+
+    /** Gives the result of the job its mark, and forgets the job. */
+    public void accept(Mark mark) throws IOException {
+        if (observe().kind() == Job.Kind.CLONE) {
+            OwnFiles.copy(saved, staging.filling());
+            staging.complete(mark);
+        } else {
+            OwnFiles.copy(saved, resource.data());
+            DataDirectory.remove(resource.data(), DataDirectory.REQUESTS);
+            DataDirectory.write(resource.data(), mark);
+        }
+        Files.delete(note);
+        Trees.delete(saved);
+    }
+
+    /** Begins to replace the old copy by the clone. */
+    public void install() {
+        inBackground(Job.Kind.INSTALL, 0, staging::install);
+    }
+
+    private void inBackground(Job.Kind kind, int generation, Work work) {
+        local = new Job(kind, Job.State.RUNNING, generation, "");
+        worker = Optional.of(Thread.ofPlatform().daemon().name("copy").start(() -> {
+            try {
+                work.run();
+                local = kind == Job.Kind.INSTALL ? new Job(kind, Job.State.SUCCEEDED, generation, "") : Job.NONE;
+            } catch (IOException | RuntimeException failure) {
+                local = new Job(kind, Job.State.FAILED, generation, "cannot clone: " + Failures.describe(failure));
+            }
+        }));
+    }
+
+    /** Ends the job, and frees the room that an unfinished clone takes. */
+    public void end() throws IOException, InterruptedException {
+        if (worker.isPresent()) {
+            worker.get().interrupt();
+            worker.get().join();
+        }
+        for (var process = process(); process.isPresent(); process = process()) {
+            programs.signal("KILL", -process.get().pid());
+        }
+        boolean clones = observe().kind() == Job.Kind.CLONE;
+        local = Job.NONE;
+        Files.deleteIfExists(note);
+        if (clones && Files.exists(staging.filling())) {
+            staging.remove(tablespaces);
+        }
+    }
+}

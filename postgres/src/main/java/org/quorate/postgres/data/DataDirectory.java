@@ -1,0 +1,202 @@
+package org.quorate.postgres.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.postgres.core.fact.Control;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.host.Log;
+import org.quorate.postgres.host.Programs;
+import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.host.TextFiles;
+
+/** Observes the data directory, and keeps the cluster's files in it. */
+public final class DataDirectory {
+    static final String MARK = "quorate.generation";
+    static final String STANDBY_SIGNAL = "standby.signal";
+    static final String LOST_AND_FOUND = "lost+found";
+    static final String WAL = "pg_wal";
+    static final String CLONE_REQUEST = "quorate.clone";
+    static final List<String> REQUESTS = List.of("quorate.promote", CLONE_REQUEST);
+
+    private static final String SLOTS = "quorate.slots";
+    private static final Map<String, Data.Flag> FLAGS = Map.of(STANDBY_SIGNAL, Data.Flag.STANDBY_SIGNAL,
+            "backup_label", Data.Flag.BACKUP, "recovery.signal", Data.Flag.RECOVERY_SIGNAL,
+            "quorate.promote", Data.Flag.PROMOTE_REQUEST, CLONE_REQUEST, Data.Flag.CLONE_REQUEST);
+    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
+    private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
+    private static final Pattern FORK = Pattern.compile("([0-9]{1,9})\t([0-9A-F]{1,8}/[0-9A-F]{1,8})\t.*");
+
+    private final Path data;
+    private final Programs programs;
+    /** The bytes from which the two fields below were read. Running pg_controldata each time would be slow. */
+    private byte[] controlBytes = {};
+    private Optional<ControlFile> controlFile = Optional.empty();
+    private Control control = Control.NONE;
+
+    /** For this resource. */
+    public DataDirectory(Resource resource, Programs programs) {
+        data = resource.data();
+        this.programs = programs;
+    }
+
+    /** The facts; {@code timeline} is that of the record. */
+    public Data observe(int timeline) throws IOException {
+        var names = TextFiles.names(data);
+        var flags = flags();
+        var content = content(names);
+        if (content != Data.Content.DATABASE) {
+            return Data.of(content, flags);
+        }
+        readControl();
+        return new Data(content, control, mark(), flags, timeline(), forks(timeline),
+                TextFiles.read(data.resolve(SLOTS)).lines().toList());
+    }
+
+    /** The facts that are left when {@link #observe} has failed. */
+    public Data unreadable() {
+        return new Data(Data.Content.OTHER, Control.NONE, mark(), flags(), 0, new TreeMap<>(), List.of());
+    }
+
+    private Optional<Mark> mark() {
+        return Mark.parse(TextFiles.read(data.resolve(MARK)));
+    }
+
+    private List<Data.Flag> flags() {
+        return Stream.concat(FLAGS.keySet().stream().filter(name -> Files.exists(data.resolve(name))).map(FLAGS::get),
+                Stream.of(Data.Flag.REWINDING)
+                        .filter(_ -> Files.exists(data.resolveSibling(data.getFileName() + ".rewinding")))).toList();
+    }
+
+    private Data.Content content(List<String> names) throws IOException {
+        if (names.contains(Staging.COMPLETE) || names.contains(Staging.MOVING)) {
+            return Data.Content.CLONE;
+        }
+        if (names.contains(Staging.DISCARDED)) {
+            return Data.Content.EMPTY;
+        }
+        if (names.contains("PG_VERSION")) {
+            return Data.Content.DATABASE;
+        }
+        return List.of(LOST_AND_FOUND, WAL, CLONE_REQUEST, Staging.FILLING).containsAll(names)
+                && Staging.isBare(data.resolve(WAL)) ? Data.Content.EMPTY : Data.Content.OTHER;
+    }
+
+    private void readControl() throws IOException {
+        for (int attempt = 1;; attempt++) {
+            try {
+                byte[] bytes = Files.readAllBytes(data.resolve("global/pg_control"));
+                if (!Arrays.equals(bytes, controlBytes)) {
+                    var file = ControlFile.parse(programs.output(programs.of(version(), "pg_controldata"), "-D",
+                            data.toString()));
+                    control = file.control(version(), data.resolve(WAL));
+                    controlFile = Optional.of(file);
+                    controlBytes = bytes;
+                }
+                return;
+            } catch (IOException failure) {
+                // The server may have been writing it.
+                if (attempt == 2) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** The control file at the last observation of a database. */
+    public ControlFile controlFile() {
+        return controlFile.orElseThrow();
+    }
+
+    /** PostgreSQL's major version; 0 if there is none. */
+    public int version() {
+        String text = TextFiles.read(data.resolve("PG_VERSION")).strip();
+        return text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
+    }
+
+    private int timeline() throws IOException {
+        return TextFiles.names(data.resolve(WAL)).stream().filter(SEGMENT.asMatchPredicate())
+                .mapToInt(name -> Integer.parseInt(name, 0, 8, 16)).reduce(control.timeline(), Math::max);
+    }
+
+    private SortedMap<Integer, Long> forks(int timeline) {
+        var forks = new TreeMap<Integer, Long>();
+        TextFiles.read(data.resolve(WAL).resolve(HexFormat.of().withUpperCase().toHexDigits(timeline) + ".history"))
+                .lines().map(FORK::matcher).filter(Matcher::matches)
+                .forEach(line -> forks.put(Integer.parseInt(line.group(1)), ControlFile.position(line.group(2))));
+        return forks;
+    }
+
+    /** Replaces the mark. */
+    public void write(Mark mark) throws IOException {
+        write(data, mark);
+    }
+
+    static void write(Path directory, Mark mark) throws IOException {
+        if (mark.needsStandbySignal()) {
+            signalStandby(directory);
+        }
+        TextFiles.write(directory.resolve(MARK), mark.text() + "\n");
+    }
+
+    private static void signalStandby(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(STANDBY_SIGNAL))) {
+            TextFiles.write(directory.resolve(STANDBY_SIGNAL), "");
+        }
+    }
+
+    /** Replaces the list of the primary's slots. */
+    public void rememberSlots(List<String> names) throws IOException {
+        TextFiles.write(data.resolve(SLOTS), names.stream().map(name -> name + "\n").collect(Collectors.joining()));
+    }
+
+    /** Removes the administrator's requests. */
+    public void removeRequests() throws IOException {
+        remove(data, REQUESTS);
+    }
+
+    static void remove(Path directory, List<String> names) throws IOException {
+        for (String name : names) {
+            Files.deleteIfExists(directory.resolve(name));
+        }
+        TextFiles.sync(directory);
+    }
+
+    /** Makes the directory fit for the start of a server; none runs. */
+    public void prepareStart(boolean asStandby) throws IOException {
+        // A standby would follow the newest history, and drop its own WAL beyond that fork. It is fetched again.
+        int timeline = timeline();
+        for (String name : TextFiles.names(data.resolve(WAL))) {
+            if (HISTORY.matcher(name).matches() && Integer.parseInt(name, 0, 8, 16) > timeline) {
+                Files.delete(data.resolve(WAL).resolve(name));
+            }
+        }
+        for (var directory : List.of(data, data.resolve(WAL))) {
+            takeOverLostAndFound(directory.resolve(LOST_AND_FOUND));
+        }
+        if (asStandby) {
+            signalStandby(data);
+        } else {
+            remove(data, List.of(STANDBY_SIGNAL));
+        }
+    }
+
+    /** No backup can be taken of a directory that only root can read. fsck creates it again if it needs one. */
+    private static void takeOverLostAndFound(Path folder) {
+        if (Files.isDirectory(folder) && !Files.isReadable(folder) && !folder.toFile().delete()) {
+            Log.write("no replica can be cloned from this node until " + folder + " is removed");
+        }
+    }
+}

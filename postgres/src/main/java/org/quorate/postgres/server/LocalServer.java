@@ -1,0 +1,266 @@
+package org.quorate.postgres.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.quorate.postgres.core.fact.Control;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.fact.Server.Phase;
+import org.quorate.postgres.core.fact.Session;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.data.ControlFile;
+import org.quorate.postgres.data.DataDirectory;
+import org.quorate.postgres.host.Proc;
+import org.quorate.postgres.host.Programs;
+import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.host.TextFiles;
+import org.quorate.time.Clock;
+
+/** Observes and operates the server of the data directory. */
+public final class LocalServer {
+    private static final Duration LAUNCH = Duration.ofSeconds(2);
+
+    private final Resource resource;
+    private final Programs programs;
+    private final DataDirectory directory;
+    private final ServerConfig config;
+    private final Sessions sessions;
+    private final Children children = new Children();
+    /** Has the pid of the server that the cluster has started, until that is told to stop. */
+    private final Path serving;
+    /** The server that this supervisor has started last; it takes a moment to write its pid file. */
+    private Optional<Process> launched = Optional.empty();
+    /** These three are of the last observation. */
+    private Optional<Postmaster> postmaster = Optional.empty();
+    private Children.Found found = Children.Found.NONE;
+    private List<Proc> orphans = List.of();
+    /** The postmaster that has failed the last probe. */
+    private Optional<Proc> silent = Optional.empty();
+    private Wiring wiring;
+    /** A server ignores a reload while its configuration has a mistake, so that is repeated after the correction. */
+    private boolean reloadIgnored;
+    private String password = "";
+
+    /** Takes up a server that runs already. */
+    public LocalServer(Resource resource, Programs programs, DataDirectory directory) {
+        this.resource = resource;
+        this.programs = programs;
+        this.directory = directory;
+        config = new ServerConfig(resource, programs);
+        sessions = new Sessions(resource, directory);
+        serving = resource.work().resolve("serving");
+        wiring = config.inherited();
+    }
+
+    /** Gives libpq the password of the role. */
+    public void usePassword(String current) throws IOException {
+        if (!current.equals(password)) {
+            TextFiles.write(resource.passwordFile(), "*:*:*:" + Resource.ROLE + ":" + current + "\n");
+            password = current;
+        }
+    }
+
+    /** A call begins, so slots and settings are read anew. */
+    public void begin() {
+        sessions.forgetUpkeep();
+    }
+
+    /** Finds out whether the server hangs. Only a check gives one that has hung another chance. */
+    public void probe(boolean check) {
+        silent = Postmaster.of(resource.data()).filter(one -> !check && silent.equals(Optional.of(one.process()))
+                || !one.answers(resource.data())).map(Postmaster::process);
+    }
+
+    /** Looks for the postmaster. That must precede the reading of the control file, which a start changes. */
+    public void locate() {
+        var before = postmaster.map(Postmaster::process);
+        postmaster = Postmaster.of(resource.data());
+        if (!postmaster.map(Postmaster::process).equals(before)) {
+            sessions.close();
+        }
+    }
+
+    /** The facts, after {@link #locate}. Slots and settings are read only for a check. */
+    public Server observe(Data data, boolean check) throws IOException {
+        found = postmaster.map(one -> children.of(one.process())).orElse(Children.Found.NONE);
+        var phase = phase(data);
+        boolean hangs = silent.isPresent() && silent.equals(postmaster.map(Postmaster::process));
+        var session = postmaster.filter(_ -> !hangs && (phase == Phase.PRIMARY || phase == Phase.STANDBY))
+                .flatMap(one -> sessions.observe(one, phase == Phase.PRIMARY, Optional.of(password).filter(_ -> check),
+                        found.startup().filter(_ -> found.receiver().isEmpty()).map(startup -> () -> wake(startup))));
+        var upkeep = session.flatMap(Session::upkeep).filter(one -> one.mistake().isEmpty());
+        if (upkeep.isPresent()) {
+            config.useRestoreCommand(upkeep.get().files().getOrDefault("restore_command", ""));
+            if (reloadIgnored) {
+                reload();
+            }
+        }
+        var receiver = found.receiver().isEmpty() ? Server.Receiver.NONE
+                : found.streams() ? Server.Receiver.STREAMING : Server.Receiver.CONNECTING;
+        long replaying = found.segment().filter(_ -> data.content() == Data.Content.DATABASE)
+                .map(name -> ControlFile.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
+        return new Server(phase, Files.exists(serving), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
+                new Server.Helpers(receiver, found.senders(), replaying), sessions.checkpoints(), session);
+    }
+
+    private Phase phase(Data data) throws IOException {
+        orphans = List.of();
+        if (postmaster.isEmpty()) {
+            if (launched.filter(Process::isAlive).isPresent() && Files.exists(serving)) {
+                return Phase.STARTING;
+            }
+            // The pid file or the whole directory may have been removed under the server.
+            var lost = Proc.named(TextFiles.read(resource.work().resolve("served"))).stream()
+                    .filter(process -> process.title().contains("config_file=" + config.entry()))
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.children().stream()));
+            orphans = Stream.concat(lost, Proc.all().filter(process -> process.serves(resource.data()))).toList();
+            return orphans.isEmpty() ? Phase.ABSENT : Phase.ORPHANS;
+        }
+        launched = Optional.empty();
+        return switch (postmaster.get().status()) {
+            case "stopping" -> Phase.STOPPING;
+            case "ready" -> data.control().state() == Control.State.IN_PRODUCTION ? Phase.PRIMARY : Phase.STANDBY;
+            default -> found.startup().isPresent() ? Phase.RECOVERING : Phase.STARTING;
+        };
+    }
+
+    private boolean wake(Proc startup) {
+        try {
+            programs.signal("HUP", startup.pid());
+            return Sessions.sleepsAgain(startup);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** The postmaster at the last observation. */
+    public Optional<Proc> process() {
+        return postmaster.map(Postmaster::process).or(() -> launched.map(process -> new Proc(process.pid())));
+    }
+
+    /** Launches the server. A standby gets at least the limits that its primary had. */
+    public void start(boolean asStandby, String self) throws IOException {
+        var command = config.prepare(directory.version(),
+                asStandby ? directory.controlFile().limits() : new TreeMap<>());
+        config.write(Wiring.DETACHED, self);
+        wiring = Wiring.DETACHED;
+        Postmaster.removeLocks(resource.data());
+        directory.prepareStart(asStandby);
+        // The shell notes the pid, so that no server runs without the note if the supervisor dies now.
+        Files.writeString(serving, "");
+        launched = Optional.of(programs.detach("echo $$ > serving && echo $$ > served && exec \"$@\"", command));
+    }
+
+    /** Changes the settings of the running server. */
+    public void configure(Wiring next, String self) throws IOException {
+        boolean unknown = wiring.archive() == Wiring.Archive.UNKNOWN;
+        boolean restoring = wiring.archive() == Wiring.Archive.WAL && next.archive() != Wiring.Archive.WAL;
+        wiring = new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN, wiring.standbys(), List.of());
+        boolean changed = config.write(next, self);
+        if (changed || unknown) {
+            if (!awaitPostmaster()) {
+                return;
+            }
+            reload();
+        }
+        if (restoring && next.upstream().isEmpty()) {
+            // The archive may hang, as when it was on the node that has failed.
+            found.startup().flatMap(startup -> ProcessHandle.of(startup.pid())).stream()
+                    .flatMap(ProcessHandle::descendants).filter(one -> one.info().command().orElse("")
+                            .endsWith("/timeout")).flatMap(ProcessHandle::descendants).toList()
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+        wiring = next;
+    }
+
+    private void reload() throws IOException {
+        var before = sessions.loadTime();
+        programs.signal("HUP", postmaster.orElseThrow().process().pid());
+        reloadIgnored = !sessions.awaitReload(before);
+    }
+
+    /** A server that was just launched takes no signal before it has a pid file, and may have read its files. */
+    private boolean awaitPostmaster() {
+        var deadline = Clock.MONOTONIC.now().plus(LAUNCH);
+        while (postmaster.isEmpty() && launched.filter(Process::isAlive).isPresent()
+                && Clock.MONOTONIC.now().isBefore(deadline)) {
+            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+            locate();
+        }
+        return postmaster.isPresent();
+    }
+
+    /** Tells the server to end. */
+    public void stop(Step.Force force) throws IOException {
+        Files.deleteIfExists(serving);
+        sessions.close();
+        if (force == Step.Force.KILL || postmaster.isEmpty()) {
+            // The children are listed first, since they have no parent afterwards.
+            var all = process().stream().flatMap(one -> Stream.concat(Stream.of(one), one.children().stream()));
+            Stream.concat(all, orphans.stream()).toList().forEach(Proc::kill);
+            launched = Optional.empty();
+        } else {
+            programs.signal(force == Step.Force.FAST ? "INT" : "QUIT", postmaster.get().process().pid());
+        }
+    }
+
+    /** Ends the WAL receiver. It writes what it has received, and is not started again without a source. */
+    public void stopReceiver() throws IOException {
+        for (var receiver : found.receiver().stream().toList()) {
+            programs.signal("TERM", receiver.pid());
+            if (receiver.state() == 'T') {
+                programs.signal("CONT", receiver.pid());
+            }
+        }
+    }
+
+    /** Asks for the promotion, which needs no connection. */
+    public void promote() throws IOException {
+        programs.output(programs.of(directory.version(), "pg_ctl"), "promote", "-s", "-W", "-D",
+                resource.data().toString());
+    }
+
+    /** Begins checkpoints. */
+    public void checkpoint(int times) {
+        postmaster.ifPresent(one -> sessions.checkpoint(one, times));
+    }
+
+    /** Creates the role, or gives it the current password. */
+    public void ensureRole() throws IOException {
+        sessions.ensureRole(password);
+    }
+
+    /** Ends a pause of the replay. */
+    public void resumeReplay() throws IOException {
+        sessions.give(queries -> queries.call("pg_wal_replay_resume"));
+    }
+
+    /** Creates a physical slot. */
+    public void createSlot(String name) throws IOException {
+        sessions.give(queries -> queries.call("pg_create_physical_replication_slot", Sql.literal(name), "true"));
+    }
+
+    /** Advances a physical slot. */
+    public void advanceSlot(String name, long position) throws IOException {
+        sessions.give(queries -> queries.call("pg_replication_slot_advance", Sql.literal(name),
+                "'0/0'::pg_lsn + " + position));
+    }
+
+    /** Drops a slot. */
+    public void dropSlot(String name) throws IOException {
+        sessions.give(queries -> queries.call("pg_drop_replication_slot", Sql.literal(name)));
+    }
+
+    /** Whether the administrator has set a {@code restore_command}. */
+    public boolean hasArchive() throws IOException {
+        return !config.read(directory.version(), List.of("restore_command")).get("restore_command").isEmpty();
+    }
+}

@@ -1,0 +1,121 @@
+package org.quorate.postgres.server;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.postgres.core.fact.Session;
+import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Upkeep;
+import org.quorate.postgres.host.Resource;
+
+/** The supervisor's questions and orders to a server of this major version. */
+record Queries(Sql sql, int version) {
+    /** The first version that copies logical slots to its standbys. */
+    private static final int SYNCS_SLOTS = 17;
+
+    private static final String SENDING = """
+            select pg_current_wal_flush_lsn() - '0/0', current_setting('synchronous_standby_names')""";
+    private static final String SENDERS = """
+            select application_name, state = 'streaming', sync_priority > 0, flush_lsn - '0/0', replay_lsn - '0/0'
+            from pg_stat_replication where state in ('catchup', 'streaming') and usename =\s""";
+    private static final String REPLAY = """
+            select pg_last_wal_receive_lsn() - '0/0', pg_last_wal_replay_lsn() - '0/0',
+                (select wait_event from pg_stat_activity where backend_type = 'startup'), pg_is_wal_replay_paused(),
+                current_setting('primary_conninfo') <> ''""";
+    private static final String FILES = """
+            select lower(name), setting, sourcefile, sourceline, error from pg_file_settings order by seqno""";
+    /** It goes by the files, so it needs no reload. A setting that was removed from them is named only in the error. */
+    private static final String PENDING = """
+            select distinct s.name from pg_file_settings f join pg_settings s
+                on lower(s.name) = lower(coalesce(f.name, split_part(f.error, '"', 2)))
+            where f.error is not null and s.context = 'postmaster' order by 1""";
+
+    /** A line of a configuration file. */
+    private record Line(String name, String value, String file, int number, String error) {
+        /** The values of a node's own file are meant to differ, so only those count that the supervisor uses. */
+        boolean counts(Path ownFiles) {
+            return name != null && value != null && file != null && !Path.of(file).startsWith(ownFiles)
+                    && (!file.endsWith("local.conf") || name.equals("restore_command"));
+        }
+
+        /** The server ignores a single value that it cannot apply, but all files for any other mistake. */
+        boolean blocksReload() {
+            return error != null && !error.equals("setting could not be applied")
+                    && !error.endsWith("without restarting the server");
+        }
+    }
+
+    Session sending(Optional<Upkeep> upkeep) throws SQLException {
+        var head = sql.row(SENDING, row -> Map.entry(row.getLong(1), Standbys.parse(row.getString(2))));
+        return new Session(head.getKey(), head.getValue(), sql.rows(SENDERS + Sql.literal(Resource.ROLE), row ->
+                new Session.Sender(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getLong(4),
+                        row.getLong(5))), Session.Replay.NONE, upkeep);
+    }
+
+    /** Its activity is {@code EXHAUSTED} whenever it pauses without a source; the caller must make sure of that. */
+    Session.Replay replay() throws SQLException {
+        return sql.row(REPLAY, row -> new Session.Replay(row.getLong(1), row.getLong(2),
+                switch (String.valueOf(row.getString(3))) {
+                    case "RecoveryRetrieveRetryInterval" ->
+                            row.getBoolean(5) ? Session.Activity.WAITING : Session.Activity.EXHAUSTED;
+                    case "RecoveryWalStream" -> Session.Activity.WAITING;
+                    default -> Session.Activity.WORKING;
+                }, row.getBoolean(4), row.getBoolean(5)));
+    }
+
+    /**
+     * The slots and settings.
+     *
+     * @param limits the values below which the server cannot go on
+     */
+    Upkeep upkeep(boolean roleCurrent, Path ownFiles, SortedMap<String, Long> limits) throws SQLException {
+        var lines = sql.rows(FILES, row -> new Line(row.getString(1), row.getString(2), row.getString(3), row.getInt(4),
+                row.getString(5)));
+        var files = new TreeMap<String, String>();
+        lines.stream().filter(line -> line.counts(ownFiles)).forEach(line -> files.put(line.name(), line.value()));
+        String mistake = lines.stream().filter(Line::blocksReload).findFirst().map(line -> line.file() == null
+                ? "this: " + line.error() : line.file() + ":" + line.number()).orElse("");
+        var pending = lines.stream().allMatch(line -> line.error() == null) ? List.<String>of()
+                : sql.rows(PENDING, row -> row.getString(1)).stream().filter(name -> !ServerConfig.isFixed(name))
+                        .toList();
+        String below = limits.entrySet().stream().map(limit -> " or current_setting('" + limit.getKey() + "')::int < "
+                + limit.getValue()).collect(Collectors.joining());
+        var slots = slots();
+        return sql.row("select false" + below + ", reset_val not in ('off', 'local') from pg_settings"
+                + " where name = 'synchronous_commit'", row -> new Upkeep(slots, roleCurrent, files, mistake, pending,
+                        row.getBoolean(1), row.getBoolean(2)));
+    }
+
+    private List<Upkeep.Slot> slots() throws SQLException {
+        String logical = version < SYNCS_SLOTS ? "" : " when synced then 'SYNCED' when failover then 'FAILOVER'";
+        String lost = "wal_status = 'lost'" + (version < SYNCS_SLOTS ? "" : " or invalidation_reason is not null");
+        return sql.rows("select slot_name, case when slot_type = 'physical' then 'PHYSICAL'" + logical
+                + " else 'LOGICAL' end, active, restart_lsn - '0/0', " + lost
+                + " from pg_replication_slots where not temporary order by 1", row -> new Upkeep.Slot(row.getString(1),
+                        Upkeep.Kind.valueOf(row.getString(2)), row.getBoolean(3), row.getLong(4), row.getBoolean(5)));
+    }
+
+    /** When the session last read the configuration files. */
+    String loadTime() throws SQLException {
+        return sql.row("select pg_conf_load_time()::text", row -> row.getString(1));
+    }
+
+    /** The role for streaming, pg_basebackup and pg_rewind. */
+    void ensureRole(String password) throws SQLException {
+        boolean exists = !sql.rows("select from pg_roles where rolname = " + Sql.literal(Resource.ROLE), _ -> 0)
+                .isEmpty();
+        sql.run((exists ? "alter" : "create") + " role " + Resource.ROLE + " login replication password "
+                + Sql.literal(password) + "; grant execute on function pg_ls_dir(text, boolean, boolean),"
+                + " pg_stat_file(text, boolean), pg_read_binary_file(text),"
+                + " pg_read_binary_file(text, bigint, bigint, boolean) to " + Resource.ROLE);
+    }
+
+    void call(String function, String... arguments) throws SQLException {
+        sql.run("select " + function + "(" + String.join(", ", arguments) + ")");
+    }
+}

@@ -1,0 +1,211 @@
+package org.quorate.postgres.server;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.host.Log;
+import org.quorate.postgres.host.Programs;
+import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.host.TextFiles;
+import org.quorate.system.AtomicFile;
+
+/** The settings that the cluster puts on top of the administrator's, in files below {@code /run}. */
+final class ServerConfig {
+    /** On the command line, where nothing overrides them. A recovery target would end the replay of a standby. */
+    private static final List<String> FIXED = List.of("hot_standby=on", "wal_log_hints=on", "restart_after_crash=off",
+            "recovery_target_timeline=latest", "update_process_title=on", "recovery_target=", "recovery_target_lsn=",
+            "recovery_target_name=", "recovery_target_time=", "recovery_target_xid=", "recovery_end_command=");
+    /** ALTER SYSTEM and pg_basebackup -R write to a file that overrides the cluster's. */
+    private static final Pattern OWNED = Pattern.compile("\\s*(primary_conninfo|primary_slot_name"
+            + "|synchronous_standby_names|recovery_min_apply_delay)\\b.*", Pattern.CASE_INSENSITIVE);
+    private static final Pattern STANDBYS = Pattern.compile("(?m)^synchronous_standby_names = '(.*)'$");
+
+    private final Resource resource;
+    private final Programs programs;
+    private final Path file;
+    /** Includes the administrator's file, and is written at each start. */
+    private final Path base;
+
+    ServerConfig(Resource resource, Programs programs) {
+        this.resource = resource;
+        this.programs = programs;
+        file = resource.work().resolve("postgresql.conf");
+        base = resource.work().resolve("base.conf");
+    }
+
+    /** Whether the cluster's value holds whatever the files say. */
+    static boolean isFixed(String name) {
+        return name.matches("data_directory|config_file|recovery_target.*")
+                || FIXED.stream().anyMatch(setting -> setting.startsWith(name + "="));
+    }
+
+    /** The file that the server is given. It is root's, and includes {@link #file}. */
+    Path entry() {
+        return resource.work().resolveSibling("postgresql.conf");
+    }
+
+    /** As much as the file of an earlier supervisor, or of release 0.3.0, tells. */
+    Wiring inherited() {
+        var line = STANDBYS.matcher(TextFiles.read(file));
+        return new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
+                line.find() ? Standbys.parse(line.group(1)) : Standbys.FOREIGN, List.of());
+    }
+
+    /**
+     * Writes the files for a start, and returns the server's command.
+     *
+     * @param limits the values that it needs at least
+     */
+    List<String> prepare(int version, SortedMap<String, Long> limits) throws IOException {
+        if (!Files.isRegularFile(resource.config())) {
+            throw new IOException("cannot find postgresql.conf for " + resource.data() + "; set config_file");
+        }
+        var own = read(version, Stream.concat(Stream.of("listen_addresses", "wal_keep_size", "hba_file",
+                "restore_command"), limits.keySet().stream()).toList());
+        TextFiles.write(base, defaults() + "include " + quoted(resource.config().toString()) + "\n"
+                + (own.get("listen_addresses").equals("localhost") ? "listen_addresses = '*'\n" : "")
+                + (own.get("wal_keep_size").equals("0") ? "wal_keep_size = 1GB\n" : "")
+                // A shutdown waits this long for a replica that hangs.
+                + "wal_sender_timeout = 15s\n");
+        useRestoreCommand(own.get("restore_command"));
+        admitRole(Path.of(own.get("hba_file")));
+        var settings = new ArrayList<>(FIXED);
+        settings.add("restore_command=sh " + shellWord(restoreScript().toString()).replace("%", "%%") + " %f %p %r");
+        limits.entrySet().stream().filter(limit -> Long.parseLong(own.get(limit.getKey())) < limit.getValue())
+                .forEach(limit -> settings.add(limit.getKey() + "=" + limit.getValue()));
+        return command(version, entry(), settings.stream().flatMap(setting -> Stream.of("-c", setting)));
+    }
+
+    /** They precede the administrator's file, so its values win. Slots may take half of the room that is left. */
+    private String defaults() {
+        long freeMib = resource.data().resolve("pg_wal").toFile().getUsableSpace() >> 20;
+        return "max_slot_wal_keep_size = " + Math.min(freeMib / 2, Integer.MAX_VALUE)
+                + "MB\nwal_retrieve_retry_interval = 1s\n";
+    }
+
+    private List<String> command(int version, Path config, Stream<String> more) throws IOException {
+        return Stream.concat(Stream.of(programs.of(version, "postgres"), "-D", resource.data().toString(), "-c",
+                "config_file=" + config, "-c", "data_directory=" + resource.data()), more).toList();
+    }
+
+    /** The values that the administrator's files give these settings. */
+    Map<String, String> read(int version, List<String> names) throws IOException {
+        var processes = new LinkedHashMap<String, Process>();
+        for (String name : names) {
+            processes.put(name, programs.begin(command(version, resource.config(), Stream.of("-C", name))
+                    .toArray(String[]::new)));
+        }
+        var values = new HashMap<String, String>();
+        for (var process : processes.entrySet()) {
+            values.put(process.getKey(), programs.finish(process.getValue(), "postgres -C"));
+        }
+        return values;
+    }
+
+    private void admitRole(Path rules) throws IOException {
+        String text = Files.readString(rules, ISO_8859_1);
+        if (text.lines().noneMatch(line -> line.split("#", -1)[0].contains(Resource.ROLE))) {
+            // With TLS in the options of the connection, the role is admitted with nothing less.
+            String kind = resource.connection().matches(".*sslmode *= *'?(require|verify).*") ? "hostssl" : "host";
+            programs.output("sed", "-i", "--follow-symlinks",
+                    "1i " + kind + " replication,postgres " + Resource.ROLE + " all scram-sha-256", rules.toString());
+        }
+    }
+
+    private Path restoreScript() {
+        return resource.work().resolve("restore.sh");
+    }
+
+    /**
+     * The server's {@code restore_command} is a script that runs the administrator's, for the kind of file that
+     * {@link Wiring.Archive} allows. Every failure counts as a missing file, so that the command can be killed.
+     */
+    void useRestoreCommand(String command) throws IOException {
+        update(resource.work().resolve("restore.command"), command);
+        update(restoreScript(), """
+                work=${0%/*}
+                read -r allowed < "$work/archive" && [ -s "$work/restore.command" ] || exit 1
+                case $allowed:$1 in
+                    WAL:*.history) exit 1 ;;
+                    WAL:*) limit=0 ;;
+                    HISTORY:*.history) limit=5; [ ! -e "pg_wal/$1" ] || exit 1 ;;
+                    *) exit 1 ;;
+                esac
+                command=$(sed "s/%%/\\x01/g; s,%f,$1,g; s,%p,$2,g; s,%r,$3,g; s/\\x01/%/g" "$work/restore.command")
+                timeout -s KILL "$limit" sh -c "$command" || exit 1
+                # Replicas ask the primary for the history of each number that a promotion has skipped.
+                [ "$limit" = 0 ] || cp "$2" "pg_wal/$1"
+                """);
+    }
+
+    /** Writes the settings, and returns whether the server must read its files again. */
+    boolean write(Wiring wiring, String self) throws IOException {
+        if (TextFiles.read(base).startsWith("include")) {
+            // Release 0.3.0 has started this server, and had no slots to bound.
+            TextFiles.write(base, defaults() + TextFiles.read(base));
+        }
+        update(resource.work().resolve("archive"), wiring.archive() + "\n");
+        var lines = new ArrayList<>(List.of("include 'base.conf'",
+                "primary_conninfo = " + quoted(wiring.upstream().map(upstream -> resource.address(upstream.node(),
+                        upstream.port(), self) + (upstream.mustBePrimary() ? " target_session_attrs=primary" : ""))
+                        .orElse("")),
+                "primary_slot_name = " + quoted(wiring.upstream().map(Wiring.Upstream::slot).orElse("")),
+                "synchronous_standby_names = " + quoted(wiring.standbys().text())));
+        if (wiring.upstream().filter(Wiring.Upstream::syncsSlots).isPresent()) {
+            lines.addAll(List.of("sync_replication_slots = on", "hot_standby_feedback = on"));
+        }
+        if (!wiring.awaitedSlots().isEmpty()) {
+            lines.add("synchronized_standby_slots = " + quoted(String.join(",", wiring.awaitedSlots())));
+        }
+        // An election must wait neither for a query that holds up the replay, nor for its delay.
+        if (wiring.upstream().filter(Wiring.Upstream::mustBePrimary).isEmpty()
+                && !resource.options().neverSynchronous().contains(self)) {
+            lines.addAll(List.of("max_standby_streaming_delay = 0", "max_standby_archive_delay = 0",
+                    "recovery_min_apply_delay = 0"));
+        }
+        boolean changed = update(file, String.join("\n", lines) + "\n");
+        return removeOverrides() || changed;
+    }
+
+    private boolean removeOverrides() throws IOException {
+        var automatic = resource.data().resolve("postgresql.auto.conf");
+        var lines = Files.exists(automatic) ? Files.readAllLines(automatic, ISO_8859_1) : List.<String>of();
+        if (lines.stream().noneMatch(OWNED.asMatchPredicate())) {
+            return false;
+        }
+        Log.write("removing the replication settings from " + automatic);
+        AtomicFile.write(automatic, lines.stream().filter(OWNED.asMatchPredicate().negate()).map(line -> line + "\n")
+                .collect(Collectors.joining()).getBytes(ISO_8859_1), 0600);
+        return true;
+    }
+
+    private static boolean update(Path file, String text) throws IOException {
+        if (Files.exists(file) && TextFiles.read(file).equals(text)) {
+            return false;
+        }
+        TextFiles.write(file, text);
+        return true;
+    }
+
+    private static String quoted(String value) {
+        return "'" + value.replaceAll("['\\\\]", "$0$0").replace("\n", " ") + "'";
+    }
+
+    private static String shellWord(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,80 @@
+package org.quorate.postgres.server;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.postgresql.Driver;
+import org.quorate.postgres.host.Log;
+
+/** A superuser's connection to the local server. Its commits wait for no replica, and nothing of it is logged. */
+final class Sql implements AutoCloseable {
+    /** Whatever the administrator has set for sessions. Not as options of the login, which would hide the defaults. */
+    private static final String SETTINGS = """
+            set synchronous_commit = local; set default_transaction_read_only = off; set search_path = pg_catalog;
+            set default_transaction_isolation = 'read committed'; set statement_timeout = 0;
+            set idle_session_timeout = 0; set log_statement = none; set log_min_duration_statement = -1;
+            set log_min_duration_sample = -1; set log_transaction_sample_rate = 0; set log_duration = off;
+            set log_min_error_statement = panic; set password_encryption = 'scram-sha-256'; set jit = off""";
+
+    private final Connection connection;
+
+    /** Turns a row into a value. */
+    interface Row<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /** With a limit of zero, a statement may take for ever. */
+    Sql(Path socket, String user, Duration limit) throws SQLException {
+        var properties = new Properties();
+        properties.putAll(Map.of("user", user, "socketFactory", UnixSockets.class.getName(),
+                "socketFactoryArg", socket.toString(), "sslmode", "disable", "gssEncMode", "disable",
+                "socketTimeout", Long.toString(limit.toSeconds()), "preferQueryMode", "simple",
+                "ApplicationName", "quorate_supervisor", "assumeMinServerVersion", "15"));
+        connection = new Driver().connect("jdbc:postgresql://127.0.0.1/postgres", properties);
+        try {
+            run(SETTINGS);
+        } catch (SQLException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    static String literal(String text) {
+        return "E'" + text.replaceAll("['\\\\]", "$0$0") + "'";
+    }
+
+    void run(String statements) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            statement.execute(statements);
+        }
+    }
+
+    <T> List<T> rows(String query, Row<T> reader) throws SQLException {
+        try (var statement = connection.createStatement(); var rows = statement.executeQuery(query)) {
+            var values = new ArrayList<T>();
+            while (rows.next()) {
+                values.add(reader.read(rows));
+            }
+            return values;
+        }
+    }
+
+    <T> T row(String query, Row<T> reader) throws SQLException {
+        return rows(query, reader).getFirst();
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (SQLException failure) {
+            Log.write("cannot close the connection: " + failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package org.quorate.postgres.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.Control;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Facts;
+import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.fact.Session;
+import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.step.Step;
+import org.quorate.time.Moment;
+
+/** Moments that the simulation meets only in one of a thousand seeds. */
+class InstanceTest {
+    private static final Options OPTIONS = new Options("data", "log", Options.Synchronous.ON, Duration.ofSeconds(30),
+            List.of(), List.of(), 1000);
+    private static final Call CHECK = new Call(Call.Action.STATUS, "", 2, Moment.START);
+
+    /** Node a, on timeline 1, in a cluster whose record of generation 2 names it and no member. */
+    private static Facts facts(int recordsTimeline, Mark mark, Server.Phase phase, Wiring wiring,
+            Session.Replay replay) {
+        var nodes = List.of("a", "b");
+        var record = new PrimaryRecord(2, "7", 15, 5432, recordsTimeline, 1, "a", List.of());
+        var control = new Control("7", 15,
+                phase == Server.Phase.PRIMARY ? Control.State.IN_PRODUCTION : Control.State.ARCHIVE_RECOVERY, 1, 0, 0);
+        var session = new Session(0, wiring.standbys(), List.of(), replay, Optional.empty());
+        return new Facts(Optional.of(new ClusterView("a", true, nodes, nodes, record, List.of())),
+                new Data(Data.Content.DATABASE, control, Optional.of(mark), List.of(Data.Flag.STANDBY_SIGNAL), 1,
+                        new TreeMap<>(), List.of()),
+                new Server(phase, true, false, 5432, wiring, Server.Helpers.NONE, Server.Checkpoints.NONE,
+                        Optional.of(session)), Job.NONE, Optional.empty());
+    }
+
+    private static List<Step> check(Instance instance, Facts facts) {
+        instance.begin(CHECK);
+        return instance.next(facts, Moment.START);
+    }
+
+    @Test
+    void aCheckKeepsTheMarkOfAPromotionThatMayStillFinish() {
+        var facts = facts(2, Mark.of(1, Mark.Phase.PROMOTING), Server.Phase.STANDBY,
+                Wiring.detached(Wiring.Archive.HISTORY), Session.Replay.NONE);
+
+        assertThat(check(new Instance(OPTIONS), facts)).noneMatch(Step.WriteMark.class::isInstance);
+    }
+
+    @Test
+    void aRecordThatLooksStoredIsStoredAgainAfterAFailure() {
+        var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.PRIMARY,
+                Wiring.sending(Standbys.NONE, List.of()), Session.Replay.NONE);
+        var store = new Step.Store(facts.view().orElseThrow().record());
+        var instance = new Instance(OPTIONS);
+
+        assertThat(check(instance, facts)).as("by a new supervisor").contains(store);
+        instance.failed(facts, store, "no majority");
+        assertThat(check(instance, facts)).contains(store);
+        assertThat(check(instance, facts)).doesNotContain(store);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 900", "2, 500"})
+    void receivedWalCountsOnlyOnTheRecordsTimeline(int recordsTimeline, long reached) {
+        var facts = facts(recordsTimeline, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.STANDBY, Wiring.DETACHED,
+                new Session.Replay(900, 500, Session.Activity.WORKING, false, false));
+
+        assertThat(WalEnd.reached(new Round(OPTIONS, CHECK, facts, Moment.START))).isEqualTo(reached);
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.postgres.simulation;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.postgres.core.fact.Control;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Mark;
+
+/** The data directory of a simulated node. */
+final class Disk {
+    static final String SYSTEM = "7";
+
+    /** Empty without a database. */
+    Optional<Wal> wal = Optional.empty();
+    /** A whole clone that is not installed yet. */
+    Optional<Disk> staged = Optional.empty();
+    Optional<Mark> mark = Optional.empty();
+    final Set<Data.Flag> flags = EnumSet.noneOf(Data.Flag.class);
+    Control.State state = Control.State.SHUT_DOWN;
+    int checkpointTimeline = 1;
+    /** The records that it has replayed at least. */
+    int reached;
+
+    /** As a backup of the running server has it. */
+    Disk backup() {
+        var copy = new Disk();
+        copy.wal = wal.map(Wal::copy);
+        copy.mark = mark;
+        copy.flags.addAll(List.of(Data.Flag.BACKUP, Data.Flag.STANDBY_SIGNAL));
+        copy.state = Control.State.ARCHIVE_RECOVERY;
+        copy.checkpointTimeline = wal.orElseThrow().timeline();
+        copy.reached = wal.orElseThrow().entries.size();
+        return copy;
+    }
+
+    void write(Mark next) {
+        if (next.needsStandbySignal()) {
+            flags.add(Data.Flag.STANDBY_SIGNAL);
+        }
+        mark = Mark.parse(next.text());
+    }
+
+    Data observe(int timeline) {
+        if (wal.isEmpty() || staged.isPresent()) {
+            return Data.of(staged.isPresent() ? Data.Content.CLONE : Data.Content.EMPTY, List.copyOf(flags));
+        }
+        var log = wal.get();
+        long end = state == Control.State.SHUT_DOWN ? log.end() : log.endOf(reached);
+        return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, 0, end), mark,
+                List.copyOf(flags), log.timeline(), log.forks(timeline), List.of());
+    }
+}

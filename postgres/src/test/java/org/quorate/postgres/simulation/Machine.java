@@ -1,0 +1,256 @@
+package org.quorate.postgres.simulation;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.postgres.core.Call;
+import org.quorate.postgres.core.Instance;
+import org.quorate.postgres.core.fact.Attribute;
+import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.Control;
+import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Facts;
+import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.fact.Server.Phase;
+import org.quorate.postgres.core.fact.Source;
+import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.step.Step;
+
+/** A simulated node: its disk, its server, and a supervisor that takes one of the core's steps at a time. */
+final class Machine {
+    final String name;
+    Disk disk = new Disk();
+    Optional<ModelServer> server = Optional.empty();
+    boolean on = true;
+    /** Whether it can receive nothing. */
+    boolean cutOff;
+    /** Whether its supervisor cannot log in. */
+    boolean lockedOut;
+
+    private final World world;
+    private final Deque<Step> steps = new ArrayDeque<>();
+    private Instance core;
+    private boolean ours;
+    /** Whether this supervisor has given the server its settings. */
+    private boolean knowsWiring;
+    private Job job = Job.NONE;
+    private PrimaryRecord jobRecord = PrimaryRecord.NONE;
+    private Optional<Disk> cloned = Optional.empty();
+    private Optional<Call> call = Optional.empty();
+    private Consumer<Step.Result> caller = _ -> { };
+    private Optional<ClusterView> view = Optional.empty();
+    private Optional<Source> source = Optional.empty();
+    private Facts facts;
+
+    Machine(World world, String name) {
+        this.world = world;
+        this.name = name;
+        core = new Instance(world.options);
+    }
+
+    boolean isBusy() {
+        return call.isPresent();
+    }
+
+    void call(Call.Action action, String candidate, Consumer<Step.Result> then) {
+        if (action != Call.Action.STATUS && action != Call.Action.CHANGED) {
+            world.trace(name + " " + action + " " + candidate);
+        }
+        call = Optional.of(new Call(action, candidate, world.machines.size(), world.now));
+        caller = then;
+        core.begin(call.get());
+        steps.clear();
+        source = Optional.empty();
+        view = Optional.of(world.view(name));
+    }
+
+    /** The agent is killed. */
+    void abortCall() {
+        core.interrupted();
+        end(Step.Result.FAILURE);
+    }
+
+    private void end(Step.Result result) {
+        if (call.isPresent()) {
+            call = Optional.empty();
+            caller.accept(result);
+        }
+    }
+
+    /** The agent starts another, which goes on with the call. */
+    void killSupervisor() {
+        core = new Instance(world.options);
+        knowsWiring = false;
+        server.ifPresent(running -> running.checkpoints = Server.Checkpoints.NONE);
+        server.ifPresent(running -> running.checkpointsDue = 0);
+        job = job.kind() == Job.Kind.INSTALL ? Job.NONE : job;
+        call.ifPresent(current -> call(current.action(), current.candidate(), caller));
+    }
+
+    void crashServer() {
+        server = Optional.empty();
+    }
+
+    /** As at the end of the agent's {@code stop}. */
+    void endProcesses() {
+        crashServer();
+        ours = false;
+        job = Job.NONE;
+        call = Optional.empty();
+        killSupervisor();
+        world.withdraw(name);
+    }
+
+    void tick() {
+        server.ifPresent(ModelServer::tick);
+        if (job.state() == Job.State.RUNNING && world.chance(0.05)) {
+            job = new Job(job.kind(), finishJob() ? Job.State.SUCCEEDED : Job.State.FAILED, job.generation(), "failed");
+        }
+        for (int turns = world.random.nextInt(4); turns > 0 && call.isPresent(); turns--) {
+            if (steps.isEmpty()) {
+                facts = observe();
+                steps.addAll(core.next(facts, world.now));
+            } else if (!take(steps.remove())) {
+                break;
+            }
+        }
+    }
+
+    private Facts observe() {
+        var data = disk.observe(view.orElseThrow().record().timeline());
+        return new Facts(view, data, server.map(running -> new Server(running.phase, ours, running.frozen, 5432,
+                knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
+                        running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
+                running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
+                Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty())), job, source);
+    }
+
+    /** Returns whether another step may follow at once. */
+    private boolean take(Step step) {
+        boolean routine = step instanceof Step.Await || step instanceof Step.Answer(_, String why) && why.isEmpty()
+                || step instanceof Step.CreateSlot || step instanceof Step.RememberSlots
+                || step instanceof Step.Put(var value) && value.attribute() == Attribute.LAG;
+        if (!routine) {
+            world.trace("    " + name + " " + step);
+        }
+        boolean mayFail = step instanceof Step.Put || step instanceof Step.WriteMark || step instanceof Step.Configure
+                || step instanceof Step.StartServer || step instanceof Step.Promote;
+        if (mayFail && world.strikes(0.005) || !carryOut(step)) {
+            world.trace("    which fails");
+            end(core.failed(facts, step, "failed").result());
+        }
+        return !(step instanceof Step.Await);
+    }
+
+    private boolean carryOut(Step step) {
+        switch (step) {
+            case Step.Put(var value) -> {
+                world.put(value);
+                view = view.map(cluster -> cluster.with(value));
+            }
+            case Step.Store(var record) -> {
+                view = view.map(cluster -> cluster.with(record));
+                return world.store(this, record);
+            }
+            case Step.WriteMark(var mark) -> disk.write(mark);
+            case Step.RemoveRequests() ->
+                    disk.flags.removeAll(List.of(Data.Flag.PROMOTE_REQUEST, Data.Flag.CLONE_REQUEST));
+            case Step.StartServer(boolean asStandby) -> start(asStandby);
+            case Step.Configure(var wiring) -> {
+                server.ifPresent(running -> running.wiring = wiring);
+                knowsWiring = true;
+            }
+            case Step.StopServer(var force) -> {
+                ours = false;
+                server = server.filter(running -> force == Step.Force.FAST || running.frozen
+                        && force == Step.Force.IMMEDIATE);
+                server.ifPresent(running -> running.phase = Phase.STOPPING);
+            }
+            case Step.StopReceiver() -> server.ifPresent(ModelServer::stopReceiver);
+            case Step.ResumeReplay() -> server.ifPresent(running -> running.paused = false);
+            case Step.Promote() -> {
+                World.require(disk.state == Control.State.ARCHIVE_RECOVERY, "pg_ctl refuses the promotion");
+                server.ifPresent(running -> running.promoting = true);
+            }
+            case Step.Checkpoint(int times) -> server.ifPresent(running -> {
+                running.checkpointsDue = times;
+                running.checkpoints = Server.Checkpoints.RUNNING;
+            });
+            case Step.AskSource(var record) -> source = Optional.of(primary(record).map(primary -> new Source(
+                    primary.checkpointTimeline < record.timeline() ? "no checkpoint" : "",
+                    primary.wal.orElseThrow().oldest)).orElse(new Source("no connection", 0)));
+            case Step.StartClone start -> begin(Job.Kind.CLONE, start.record());
+            case Step.StartRewind(var record) -> {
+                disk.flags.add(Data.Flag.REWINDING);
+                begin(Job.Kind.REWIND, record);
+            }
+            case Step.AcceptCopy(var mark) -> accept(mark);
+            case Step.InstallClone() -> begin(Job.Kind.INSTALL, PrimaryRecord.NONE);
+            case Step.EndJob() -> job = Job.NONE;
+            case Step.Await(boolean cluster) -> view = cluster ? Optional.of(world.view(name)) : view;
+            case Step.Answer answer -> end(answer.result());
+            case Step.Say _, Step.EnsureRole _, Step.CreateSlot _, Step.AdvanceSlot _, Step.DropSlot _,
+                    Step.RememberSlots _ -> { }
+        }
+        return true;
+    }
+
+    private void start(boolean asStandby) {
+        World.require(server.isEmpty() && job.state() == Job.State.NONE && !disk.flags.contains(Data.Flag.REWINDING),
+                name + " starts a server on a directory that is in use or broken");
+        if (asStandby) {
+            disk.flags.add(Data.Flag.STANDBY_SIGNAL);
+        } else {
+            disk.flags.remove(Data.Flag.STANDBY_SIGNAL);
+        }
+        server = Optional.of(new ModelServer(world, this, asStandby));
+        ours = true;
+        knowsWiring = true;
+    }
+
+    private void begin(Job.Kind kind, PrimaryRecord record) {
+        World.require(server.isEmpty(), name + " changes the directory of a running server");
+        job = new Job(kind, Job.State.RUNNING, record.generation(), "");
+        jobRecord = record;
+    }
+
+    private Optional<Disk> primary(PrimaryRecord record) {
+        var primary = world.machine(record.primary());
+        return primary.server.filter(running -> running.phase == Phase.PRIMARY && !running.frozen && !cutOff)
+                .map(_ -> primary.disk);
+    }
+
+    private boolean finishJob() {
+        if (job.kind() == Job.Kind.INSTALL) {
+            disk = disk.staged.orElseThrow();
+            return true;
+        }
+        cloned = primary(jobRecord).filter(_ -> !world.strikes(0.1)).map(Disk::backup);
+        if (job.kind() == Job.Kind.REWIND && cloned.isPresent()) {
+            var own = disk.wal.orElseThrow();
+            var theirs = cloned.get().wal.orElseThrow();
+            long fork = own.believedDivergence(theirs);
+            if (own.endOf(disk.reached) <= fork) {
+                return false;
+            }
+            World.require(own.agreesWith(theirs, fork), "pg_rewind misses changes on " + name);
+            disk = cloned.get();
+            disk.flags.add(Data.Flag.REWINDING);
+        }
+        return cloned.isPresent();
+    }
+
+    private void accept(Mark mark) {
+        cloned.orElseThrow().write(mark);
+        if (job.kind() == Job.Kind.CLONE) {
+            disk.staged = cloned;
+        }
+        disk.flags.remove(Data.Flag.REWINDING);
+        job = Job.NONE;
+    }
+}

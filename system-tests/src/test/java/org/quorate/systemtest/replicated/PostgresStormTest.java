@@ -1,0 +1,133 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.DATA;
+import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.TwoOwners;
+
+/**
+ * Random faults and routine commands on three nodes, under pgbench and with an archive. No acknowledged commit is lost,
+ * there are never two primaries, and a primary and two replicas come back each time without a person.
+ * {@code -Dquorate.strikes} and {@code -Dquorate.seed} set their number and seed.
+ */
+@Tag("installed")
+@Tag("nightly")
+@Tag("storm")
+class PostgresStormTest {
+    private static final String POSTMASTER = "$(head -n 1 " + DATA + "/postmaster.pid)";
+    private static final String SUPERVISOR = "$(cat /run/quorate-postgres/main/supervisor)";
+    private static final String ARCHIVE = """
+            archive_mode = on
+            archive_command = 'f=/srv/shared/wal/%f; gzip -1 < %p > $f.new && mv $f.new $f'
+            restore_command = 'sleep 0.1; test -e /srv/shared/wal/%f && gunzip < /srv/shared/wal/%f > %p'""";
+
+    private final Random random = new Random(Long.getLong("quorate.seed", System.currentTimeMillis()));
+    private Nodes nodes;
+
+    private enum Strike {
+        POWER_CUT, POWER_CUT_OF_ALL, BACKEND_KILLED, POSTMASTER_KILLED, POSTMASTER_FROZEN, SUPERVISOR_KILLED,
+        SUPERVISOR_FROZEN, RGMANAGER_KILLED, SWITCHOVER, SWITCHOVER_WITHOUT_SUPERVISOR, RESTART, RESTART_OF_ALL,
+        ROLLING_RESTART, CLONE, FIREWALL, MAINTENANCE
+    }
+
+    @Test
+    void noCommitIsLostAndTheReplicasComeBack(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster", "nft");
+        try (var started = new Nodes(folder, "postgres-storm")) {
+            nodes = started;
+            nodes.awaitBoot();
+            nodes.sh(1, "install -d -o postgres /srv/shared/wal");
+            Nodes.ALL.forEach(node -> nodes.write(node, "/etc/postgresql/15/main/conf.d/archive.conf", ARCHIVE));
+            PostgresRecipe.setUp(nodes);
+            String pgbench = "env PGDATABASE=postgres pgbench -h " + Nodes.ADDRESS + " -U postgres";
+            nodes.sh(1, pgbench + " -iq -s 2");
+            var client = nodes.site().client();
+            var load = client.start("sh", "-c", "while :; do timeout 20 " + pgbench
+                    + " -n -c 4 -R 100 -T 15 > /dev/null 2>&1 || sleep 0.5; done");
+            var watch = client.start(Site.java(PrimaryWatch.class, "192.168.100.21", "192.168.100.22",
+                    "192.168.100.23").toArray(String[]::new));
+            var looks = new ConcurrentLinkedQueue<String>();
+            Thread.ofPlatform().daemon().name("primaries").start(() -> watch.inputReader().lines().forEach(looks::add));
+            try (var commits = new Commits(nodes)) {
+                for (int count = 1; count <= Integer.getInteger("quorate.strikes", 16); count++) {
+                    strike(count, commits);
+                    TwoOwners.assertNone(looks.stream().filter(look -> !look.equals("one")).toList());
+                }
+            } finally {
+                Stream.of(load, watch).flatMap(one -> Stream.concat(one.descendants(), Stream.of(one.toHandle())))
+                        .toList().forEach(ProcessHandle::destroy);
+            }
+            assertThat(looks).isNotEmpty();
+            System.out.println("one primary at each of " + looks.size() + " looks");
+        }
+    }
+
+    private void strike(int count, Commits commits) {
+        int primary = nodes.awaitReplicas(SYNCHRONOUS);
+        int replica = (primary + random.nextInt(2)) % 3 + 1;
+        int node = random.nextInt(3) == 0 ? replica : primary;
+        var strike = Strike.values()[random.nextInt(Strike.values().length)];
+        System.out.println(count + ": " + strike + " on node" + node + ", primary node" + primary);
+        var pause = commits.pauseDuring(() -> {
+            inflict(strike, node, replica);
+            nodes.await("all servers", () -> Nodes.ALL.stream().allMatch(one -> nodes.run(one, "pg_isready -t 1")
+                    .status() == 0));
+            nodes.awaitReplicas(SYNCHRONOUS);
+        });
+        System.out.println("    " + pause.toMillis() + " ms without commits");
+        commits.assertNoneLost();
+    }
+
+    /** Returns once the fault has taken effect, and is over. */
+    private void inflict(Strike strike, int node, int replica) {
+        switch (strike) {
+            case POWER_CUT -> {
+                nodes.blade(node).powerOff();
+                nodes.await("the loss", () -> !nodes.clustat().matches("(?s).*node" + node + " +(primary|replica).*"));
+                nodes.blade(node).powerOn();
+            }
+            case POWER_CUT_OF_ALL -> {
+                Nodes.ALL.parallelStream().forEach(one -> nodes.blade(one).powerOff());
+                Nodes.ALL.forEach(one -> nodes.blade(one).powerOn());
+            }
+            case BACKEND_KILLED -> replace(node, POSTMASTER, "KILL $(pgrep -f -P $old 'background writer')");
+            case POSTMASTER_KILLED -> replace(node, POSTMASTER, "KILL $old");
+            case POSTMASTER_FROZEN -> replace(node, POSTMASTER, "STOP $old");
+            case SUPERVISOR_KILLED -> replace(node, SUPERVISOR, "KILL $old");
+            case SUPERVISOR_FROZEN -> replace(node, SUPERVISOR, "STOP $old");
+            case RGMANAGER_KILLED -> replace(node, "$(cat /run/cluster/rgmanager.pid)", "KILL $old");
+            case SWITCHOVER -> nodes.sh(node, "clusvcadm -r db -m node" + replica);
+            case SWITCHOVER_WITHOUT_SUPERVISOR -> nodes.sh(node, "kill -s KILL " + SUPERVISOR + "; clusvcadm -r db");
+            case RESTART -> nodes.sh(node, "clusvcadm -R db -m node" + node);
+            case RESTART_OF_ALL -> nodes.sh(node, "clusvcadm -R db");
+            case ROLLING_RESTART -> nodes.sh(node, "clusvcadm -R db --rolling");
+            case CLONE -> nodes.sh(replica, "cd " + DATA + "; touch quorate.clone; " + until("! [ -e quorate.clone ]"));
+            case FIREWALL -> nodes.sh(replica, "nft 'table ip wall { chain out { type filter hook output priority 0;"
+                    + " tcp dport 5432 reject with tcp reset; }; }'; " + until("clustat | grep -q 'node" + replica
+                    + " .*\\(receives no\\|not connected\\)'") + "; nft flush ruleset");
+            case MAINTENANCE -> nodes.sh(node, "ccs_tool maintenance node" + node + " on; " + until("! pg_isready")
+                    + "; clusvcadm --wait; ccs_tool maintenance node" + node + " off");
+        }
+    }
+
+    /** Sends a signal, and waits until the process has a successor. */
+    private void replace(int node, String pid, String signal) {
+        nodes.sh(node, "old=" + pid + "; kill -s " + signal + "; "
+                + until("new=" + pid + " && [ \"${new:-$old}\" != $old ]"));
+    }
+
+    private static String until(String condition) {
+        return "until " + condition + "; do sleep 0.5; done";
+    }
+}
