@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Patroni with etcd on the same hosts, for ../sh/postgres.sh. It moves no address, so the client tries each host.
-letter=p addresses=(192.168.100.2{4,5,6}) returns_by_itself=yes
+letter=p addresses=(192.168.100.2{4,5,6}) returns_by_itself=yes log=/var/log/patroni.log
 command -v patroni > /dev/null && command -v etcd > /dev/null ||
     fail "Patroni or etcd is missing: apt-get install patroni python3-etcd etcd-server"
 
@@ -12,7 +12,13 @@ name: $1
 restapi: {listen: '$own:8008', connect_address: '$own:8008'}
 etcd3: {hosts: 'p1:2379,p2:2379,p3:2379'}
 bootstrap:
-  dcs: {synchronous_mode: true, postgresql: {use_pg_rewind: true}}
+  dcs:
+    synchronous_mode: true
+    postgresql:
+      use_pg_rewind: true
+      remove_data_directory_on_rewind_failure: true
+      parameters: {archive_mode: 'on', archive_command: '$archive_command', wal_keep_size: 1GB}
+      recovery_conf: {restore_command: '$restore_command'}
 postgresql:
   listen: '0.0.0.0:5432'
   connect_address: '$own:5432'
@@ -22,7 +28,7 @@ postgresql:
   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
 watchdog: {mode: 'off'}
 END
-    site enter "$1" sh -c "exec < /dev/null >> /var/log/patroni.log 2>&1
+    site enter "$1" sh -c "exec < /dev/null >> $log 2>&1
         setsid etcd --name $1 --data-dir /srv/etcd \
             --listen-peer-urls http://$own:2380 --initial-advertise-peer-urls http://$1:2380 \
             --listen-client-urls http://$own:2379 --advertise-client-urls http://$own:2379 \

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Quorate with its agent postgres, for ../sh/postgres.sh.
-letter=q addresses=("$address") returns_by_itself=yes token=${TOKEN:-10000}
+letter=q addresses=("$address") returns_by_itself=yes log=/var/log/cluster/postgres-main.log token=${TOKEN:-10000}
 
 set_up() {
     local service="<service name='db' instances='all'><postgres name='main' data='/srv/pg'/>"
