@@ -26,7 +26,7 @@ public interface ServiceModel {
     /** A failure or a clean leave of nodes, with what cmand and fenced make of it. */
     record Loss(List<String> nodes, List<String> unfenced, boolean quorate, boolean clean) {}
 
-    /** The outcomes of any loss, by the agents that are installed below these paths. */
+    /** The outcomes of any loss, by the agents that are installed below these paths. Any thread may ask. */
     Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException;
 
     /** The effect of the origin's draft, and then of these orders. */

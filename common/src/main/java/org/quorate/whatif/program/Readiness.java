@@ -42,7 +42,7 @@ public final class Readiness {
     public static List<HealthProblem> of(Observation seen, QuorumModel quorum,
             Optional<Function<ServiceModel.Loss, List<Outcome>>> services) {
         var forecaster = new Forecaster(seen, quorum);
-        var predictions = seen.epoch().names().stream()
+        var predictions = seen.epoch().names().parallelStream()
                 .map(node -> forecaster.predict(new Scenario(List.of(node.name()), false, false), services)).toList();
         var problems = new ArrayList<HealthProblem>();
         seen.config().nodeNames().stream().filter(forecaster::lacksFencing)

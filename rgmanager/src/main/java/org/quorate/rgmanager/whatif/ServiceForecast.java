@@ -98,12 +98,16 @@ public final class ServiceForecast {
 
     /** The unrelated services of one failed node are all placed at one moment, whatever the timing. */
     private int variations(ServiceModel.Loss loss) {
-        boolean related = configuration.services().stream().anyMatch(service ->
-                configuration.relations().concern(service) || configuration.replicated().isUnit(service)
-                        || configuration.policy(service).exclusive() || !configuration.dependents(service).isEmpty());
-        return related || !failures.lacking().isEmpty() || loss.clean() || loss.nodes().size() > 1
-                || state.records().stream().anyMatch(one -> one.record().is(STOPPED, FAILED))
-                ? Timing.variations(configuration.services().size(), state.managers().size()) : 1;
+        var services = configuration.services();
+        boolean rivals = services.stream().anyMatch(service -> configuration.relations().hasRivals(service)
+                || configuration.replicated().isUnit(service) || configuration.policy(service).exclusive());
+        if (rivals || !failures.lacking().isEmpty() || loss.clean() || loss.nodes().size() > 1
+                || state.records().stream().anyMatch(one -> one.record().is(STOPPED, FAILED))) {
+            return Timing.variations(services.size(), state.managers().size());
+        }
+        return services.stream().anyMatch(service ->
+                configuration.relations().concern(service) || !configuration.dependents(service).isEmpty())
+                ? Timing.affordable(services.size(), state.managers().size()) : 1;
     }
 
     private List<Integer> ids(List<String> names) {

@@ -18,7 +18,12 @@ final class Timing {
 
     /** How many variations are tried where starts can race. */
     static int variations(int services, int managers) {
-        return managers < 2 ? 1 : Math.clamp(WORK / (1 + services * managers), 2, MOST_VARIATIONS);
+        return managers < 2 ? 1 : Math.max(2, affordable(services, managers));
+    }
+
+    /** How many are tried where a race decides only on which node a service runs. */
+    static int affordable(int services, int managers) {
+        return managers < 2 ? 1 : Math.clamp(WORK / (1 + services * managers), 1, MOST_VARIATIONS);
     }
 
     Duration agent() {

@@ -119,6 +119,12 @@ public final class Relations {
         return rules.containsKey(service);
     }
 
+    /** Whether another service can take a node away from this one, by {@code apart} or {@code needs}. */
+    public boolean hasRivals(ServiceName service) {
+        var own = of(service);
+        return !own.apart.isEmpty() || !own.avoided.isEmpty() || hasNeeds(service);
+    }
+
     /** The services whose choice of nodes changes with the record of this one, needs aside. */
     public Stream<ServiceName> affectedBy(ServiceName service) {
         var own = of(service);
