@@ -3,7 +3,8 @@
 export LC_ALL=C
 daemons='ccsd cmand fenced dlmd rgmanager'
 status_commands=(clustat 'clustat -x' 'cman_tool status' 'cman_tool nodes' 'fence_tool ls' 'dlm_tool ls' 'group_tool ls'
-    'clusvcadm -S' 'ccs_tool lsnode' 'ccs_tool status' 'ccs_tool query /cluster/@name' ccs_config_dump)
+    'clusvcadm -S' 'ccs_tool lsnode' 'ccs_tool status' 'ccs_tool query /cluster/@name' ccs_config_dump
+    'quorate status')
 # What an interpreter takes that does nothing, and a JVM that has next to nothing to do.
 PATH=$(cat /usr/lib/quorate/jdk)/bin:$PATH
 yardsticks=('python3 -c pass' "java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -version")

@@ -23,6 +23,8 @@ import org.quorate.config.network.NodeMulticast;
 public record NodeConfig(String name, int id, int votes, int weight, Optional<AltName> altName,
         Optional<NodeMulticast> multicast, List<FenceMethod> methods, List<FenceDevice> unfence,
         boolean maintenance) {
+    /** The attribute that keeps all services off a node. */
+    public static final String MAINTENANCE = "maintenance";
     /** The id of a node that has none, in a file that is refused for it. */
     public static final int NO_ID = -1;
 

@@ -88,6 +88,12 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         return nodes.stream().anyMatch(one -> one.name().equals(name) && one.member());
     }
 
+    /** Whether the services of this node are left alone, and may run without its daemons. */
+    public boolean isHandsOff(String name) {
+        return evidence.findings().stream()
+                .anyMatch(one -> one.is(ProblemKind.HANDS_OFF) && one.subject().equals(name));
+    }
+
     /** A service's state, or {@code unknown} if its owner is gone: its record still says "started" then. */
     public String stateOf(Service service) {
         return servicesKnown && (service.owner().isEmpty() || has(service.owner())) ? service.state() : "unknown";

@@ -302,7 +302,8 @@ public final class Clusvcadm {
     private int roll(ServiceName name, List<CmanReply.Node> nodes) {
         var options = new StatusReader.Options("clusvcadm", ANSWER, Optional.empty());
         try (var reader = new StatusReader(paths, options)) {
-            return new RollingRestart(name.text(), () -> reader.read(System.currentTimeMillis(), text -> text),
+            return new RollingRestart("clusvcadm", name.text(),
+                    () -> reader.read(System.currentTimeMillis(), text -> text),
                     (wanted, node) -> ask(wanted, name, nodes.stream().filter(one -> one.name().equals(node))
                             .findFirst(), nodes), err, RollingRestart.PATIENCE).run();
         } catch (IOException gone) {

@@ -48,7 +48,8 @@ public final class FenceNode {
     private final PrintStream err;
     private final Program program;
 
-    FenceNode(LocalAgents agents, PrintStream out, PrintStream err) {
+    /** Prints there. */
+    public FenceNode(LocalAgents agents, PrintStream out, PrintStream err) {
         this.agents = agents;
         this.paths = agents.paths();
         this.err = err;
@@ -60,7 +61,8 @@ public final class FenceNode {
         System.exit(new FenceNode(LocalAgents.begin("fence_node"), System.out, System.err).run(List.of(args)));
     }
 
-    int run(List<String> arguments) {
+    /** Returns the exit status. */
+    public int run(List<String> arguments) {
         return program.run(arguments, line -> {
             if (line.words().size() > 1) {
                 return fail("unknown option " + line.words().get(1));

@@ -1,27 +1,44 @@
 package org.quorate.tools.admin;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.cli.GarbledArguments;
+import org.quorate.config.xml.Spelling;
+import org.quorate.system.Paths;
 import org.quorate.system.Version;
+import org.quorate.tools.admin.agents.AgentsCommand;
+import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.check.AcceptCommand;
 import org.quorate.tools.admin.check.CheckCommand;
+import org.quorate.tools.admin.config.ConfigCommand;
+import org.quorate.tools.admin.history.HistoryCommand;
+import org.quorate.tools.admin.history.LogProbe;
+import org.quorate.tools.admin.node.DaemonsCommand;
+import org.quorate.tools.admin.node.HandsOffCommand;
+import org.quorate.tools.admin.node.NodeCommand;
 import org.quorate.tools.admin.report.ReportCommand;
+import org.quorate.tools.admin.service.ServiceCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
 import org.quorate.tools.admin.setup.PortProbe;
 import org.quorate.tools.admin.setup.SetupCommand;
+import org.quorate.tools.admin.status.StatusCommand;
+import org.quorate.tools.admin.status.StatusScreen;
 import org.quorate.tools.cli.Errno;
-import picocli.AutoComplete;
+import org.quorate.tools.cli.JsonText;
+import org.quorate.tools.cli.Program;
+import org.quorate.tools.cli.Table;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.ParameterException;
 
-/** {@code quorate}: tasks that span all nodes. quorate(8). */
+/** {@code quorate}: the daily work, and the tasks that span all nodes. quorate(8). */
 @Command(name = "quorate", versionProvider = Quorate.VersionLine.class, mixinStandardHelpOptions = true,
-        scope = ScopeType.INHERIT, description = "Sets up a cluster, checks it, reports on it, or shows a failover.",
-        subcommands = {SetupCommand.class, CheckCommand.class, AcceptCommand.class, ReportCommand.class,
-            DemoCommand.class, AutoComplete.GenerateCompletion.class, PortProbe.class, FenceProbe.class})
+        scope = CommandLine.ScopeType.INHERIT, description = "Sets up, shows and operates a cluster.")
 public final class Quorate {
+    private static final String JSON = "--json";
+
     private Quorate() {}
 
     static final class VersionLine implements CommandLine.IVersionProvider {
@@ -33,28 +50,72 @@ public final class Quorate {
 
     /** Runs it. */
     public static void main(String[] args) {
-        GarbledArguments.refusal(List.of(args)).ifPresent(line -> {
+        var words = List.of(args);
+        if (words.equals(List.of("status")) || words.equals(List.of("status", JSON))) {
+            var screen = StatusScreen.read(Paths.ofSystem(), false);
+            System.out.print(words.contains(JSON) ? screen.json() : screen.text());
+            Program.exit(screen.exitStatus());
+        }
+        GarbledArguments.refusal(words).ifPresent(line -> {
             System.err.println("quorate: " + line);
             System.exit(CommandLine.ExitCode.USAGE);
         });
-        System.exit(commandLine().execute(args));
+        // Before anything can log: the default would write debug messages between the results.
+        System.setProperty("logback.configurationFile", "org/quorate/tools/logback.xml");
+        System.exit(commandLine(words).execute(args));
     }
 
-    /** The command with its sub-commands, ready to be executed. */
+    /** The command with all its sub-commands, ready to be executed. */
     public static CommandLine commandLine() {
-        return new CommandLine(new Quorate()).setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
-                .setParameterExceptionHandler((wrong, _) -> {
-                    var command = wrong.getCommandLine();
-                    String name = command.getCommandSpec().qualifiedName();
-                    command.getErr().println(name + ": " + wrong.getMessage() + "; see '" + name + " --help'");
-                    return command.getCommandSpec().exitCodeOnInvalidInput();
-                })
-                .setExecutionExceptionHandler((failure, command, _) -> {
-                    if (!(failure instanceof IOException cause)) {
-                        throw failure;
-                    }
-                    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + Errno.inWords(cause));
-                    return command.getCommandSpec().exitCodeOnExecutionException();
-                });
+        return commandLine(List.of());
+    }
+
+    /** The same with only the sub-command that these words begin with, since each takes time to be read. */
+    static CommandLine commandLine(List<String> words) {
+        var all = List.of(StatusCommand.class, CheckCommand.class, HistoryCommand.class, ServiceCommand.class,
+                NodeCommand.class, ConfigCommand.class, HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
+                DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
+                SetupCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
+                Completion.NextNames.class, PortProbe.class, FenceProbe.class, LogProbe.class);
+        var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
+        var line = new CommandLine(new Quorate());
+        (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        return line.setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
+                .setParameterExceptionHandler(Quorate::wrongUsage).setExecutionExceptionHandler(Quorate::failed);
+    }
+
+    private static int wrongUsage(ParameterException wrong, String[] words) {
+        var command = wrong.getCommandLine();
+        var known = new ArrayList<>(command.getCommandSpec().optionsMap().keySet());
+        command.getSubcommands().forEach((name, one) -> {
+            if (!one.getCommandSpec().usageMessage().hidden()) {
+                known.add(name);
+            }
+        });
+        var near = wrong instanceof CommandLine.UnmatchedArgumentException unmatched
+                ? unmatched.getUnmatched().stream().findFirst().flatMap(word -> Spelling.near(word, known))
+                : Optional.<String>empty();
+        tell(command, wrong.getMessage() + "; "
+                + near.orElse("see '" + command.getCommandSpec().qualifiedName() + " --help'"), List.of(words));
+        return command.getCommandSpec().exitCodeOnInvalidInput();
+    }
+
+    private static int failed(Exception failure, CommandLine command, CommandLine.ParseResult parsed) throws Exception {
+        if (!(failure instanceof IOException cause)) {
+            throw failure;
+        }
+        boolean ownWords = cause instanceof WrongInput || cause.getClass() == IOException.class;
+        tell(command, ownWords ? String.valueOf(cause.getMessage()) : Errno.inWords(cause), parsed.originalArgs());
+        return cause instanceof WrongInput ? command.getCommandSpec().exitCodeOnInvalidInput()
+                : command.getCommandSpec().exitCodeOnExecutionException();
+    }
+
+    /** A program that has asked {@code check} for JSON has always got none with such a failure. */
+    private static void tell(CommandLine command, String message, List<String> words) {
+        command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + Table.printable(message));
+        if (words.contains(JSON) && !(command.getCommand() instanceof CheckCommand)) {
+            command.getOut().print(JsonText.of(JsonText.object("result", "failed", "message", message)));
+            command.getOut().flush();
+        }
     }
 }

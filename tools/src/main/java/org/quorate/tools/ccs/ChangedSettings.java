@@ -6,15 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.SecretParameters;
 import org.quorate.config.Secrets;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Live;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.XmlText;
+import org.quorate.system.Paths;
 
 /** The settings that differ between two configurations, and when each takes effect. */
-final class ChangedSettings {
+public final class ChangedSettings {
     private static final List<String> KEYS = List.of("name", "nodeid", "ref", "device", "option", "addr", "ip");
 
     private final List<Changed> found = new ArrayList<>();
@@ -35,6 +39,13 @@ final class ChangedSettings {
         String line() {
             return where + ": " + what + " [" + live.map(Live::toString).orElse("unknown") + "]";
         }
+    }
+
+    /** A line for each difference between two well-formed files. */
+    public static List<String> lines(Paths paths, byte[] before, byte[] after) {
+        return between(ClusterFile.parse(before).root().orElseThrow(), ClusterFile.parse(after).root().orElseThrow(),
+                SecretParameters.of(paths).in(XmlText.readable(before) + XmlText.readable(after))).stream()
+                .map(Changed::line).toList();
     }
 
     /** The differences without credentials, which include the parameters that agents have described as such. */

@@ -10,7 +10,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
 /** Tells cman which version is in force. */
-final class CmanVersion {
+public final class CmanVersion {
     /** cmand reads the file when it is told, which takes it milliseconds. */
     private static final long LIMIT_MILLIS = 2000;
 
@@ -22,7 +22,7 @@ final class CmanVersion {
      * @throws RefusedException when it refuses
      * @throws IOException      when none answers, or it does not take it into use
      */
-    static void tell(Paths paths, int version) throws IOException, RefusedException {
+    public static void tell(Paths paths, int version) throws IOException, RefusedException {
         var active = new LinkedBlockingQueue<Integer>();
         try (var cman = CmanClient.connect(paths, "ccs_tool", event -> {
             if (event instanceof CmanEvent.ConfigurationActive(int now)) {

@@ -2,11 +2,8 @@ package org.quorate.tools.ccs;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import org.quorate.agents.SecretParameters;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsReply;
-import org.quorate.config.xml.ClusterFile;
-import org.quorate.config.xml.XmlText;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -36,13 +33,11 @@ final class DryRun {
             one.lacks().forEach(what -> out.println("    it has no " + what));
         });
         out.println("Settings:");
-        var changes = ChangedSettings.between(ClusterFile.parse(current.document()).root().orElseThrow(),
-                ClusterFile.parse(bytes).root().orElseThrow(),
-                SecretParameters.of(paths).in(XmlText.readable(current.document()) + XmlText.readable(bytes)));
+        var changes = ChangedSettings.lines(paths, current.document(), bytes);
         if (changes.isEmpty()) {
             out.println("  no changes");
         }
-        changes.forEach(change -> out.println("  " + change.line()));
+        changes.forEach(change -> out.println("  " + change));
         var effect = UpdateEffect.of(paths, current.document(), bytes);
         effect.notices().forEach(out::println);
         effect.services().forEach(out::println);

@@ -1,19 +1,20 @@
 package org.quorate.tools.ccs;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.api.ccs.Change;
 import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Table;
 
 /** {@code ccs_tool history}: a line for each configuration that was in force on this node. */
-final class HistoryText {
+public final class HistoryText {
     private static final ClockText TIMES = ClockText.local();
     private static final int CHECKSUM = 12;
 
     private HistoryText() {}
 
-    static void print(List<Change> changes, PrintStream out) {
+    /** The table, with its head. */
+    public static List<String> lines(List<Change> changes) {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("Version", "When", "Node", "By", "Bytes", "Checksum", "How"));
         for (var change : changes) {
@@ -21,20 +22,7 @@ final class HistoryText {
                     orDash(change.by()), Integer.toString(change.sizeBytes()), checksum(change.digest()),
                     change.how()));
         }
-        table(rows, out);
-    }
-
-    /** Rows with columns as wide as they must be. */
-    static void table(List<List<String>> rows, PrintStream out) {
-        for (var row : rows) {
-            var line = new StringBuilder();
-            for (int column = 0; column < row.size(); column++) {
-                int at = column;
-                int width = rows.stream().mapToInt(one -> one.get(at).length()).max().orElse(0);
-                line.append(row.get(column)).append(" ".repeat(width - row.get(column).length() + 2));
-            }
-            out.println(line.toString().stripTrailing());
-        }
+        return Table.lines(rows);
     }
 
     /** Such as {@code 2026-11-22 18:03:12}. */

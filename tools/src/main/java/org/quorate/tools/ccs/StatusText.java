@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.api.ccs.NodeState.Copy;
+import org.quorate.tools.cli.Table;
 
 /** {@code ccs_tool status}: what each node has on its disk, in force and agreed on, and what is not as it should be. */
 final class StatusText {
@@ -31,7 +32,7 @@ final class StatusText {
                 ? List.of(node.node(), words(node.onDisk()), words(node.active()), words(node.agreed()),
                         node.quorate() ? "quorate" : "not quorate")
                 : List.of(node.node(), "-", "-", "-", "no answer")));
-        HistoryText.table(rows, out);
+        Table.lines(rows).forEach(out::println);
         var findings = findings();
         if (!findings.isEmpty()) {
             out.println();

@@ -18,12 +18,12 @@ import org.quorate.whatif.Preview;
  *
  * @param change empty where no cmand answers, or a file cannot be read
  */
-record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
+public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
     /** The sections without whose change no service and no vote is concerned. */
     private static final List<String> DECISIVE = List.of("rm", "clusternodes", "cman", "quorumd");
 
     /** For a dry run. */
-    static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
+    public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
         return of(paths, current, next, _ -> new PredictorProcess(paths, PredictorProcess.PATIENT)
                 .preview(Plan.update(next)));
     }
@@ -53,11 +53,13 @@ record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
                 new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview);
     }
 
-    List<String> notices() {
+    /** As {@link ClusterChange#notices}. */
+    public List<String> notices() {
         return change.map(ClusterChange::notices).orElse(List.of());
     }
 
-    List<String> dangers() {
+    /** As {@link ClusterChange#dangers}. */
+    public List<String> dangers() {
         return change.map(ClusterChange::dangers).orElse(List.of());
     }
 

@@ -193,7 +193,7 @@ public final class Updates implements Edits.Update {
 
     private int bringIntoForce(CcsClient client, CcsReply.Document current, byte[] bytes, boolean verbose, How how)
             throws IOException, RefusedException {
-        var busy = BusyServices.beforeUpdate(paths, err);
+        var busy = BusyServices.beforeUpdate(paths, "ccs_tool", err);
         var effect = UpdateEffect.beforeUpdate(paths, current.document(), bytes);
         if (how.forced() || effect.dangers().isEmpty()) {
             effect.warnings().forEach(err::println);

@@ -49,7 +49,7 @@ public final class VersionCommands {
         return withDaemon(client -> {
             var changes = client.history();
             if (arguments.isEmpty()) {
-                HistoryText.print(changes, out);
+                HistoryText.lines(changes).forEach(out::println);
                 return;
             }
             Change before = null;

@@ -24,9 +24,9 @@ public final class BusyServices {
      *
      * @return a note for each service whose start or stop is slow
      */
-    public static List<String> beforeUpdate(Paths paths, PrintStream err) {
-        try (var _ = WaitReporter.start("ccs_tool", err, () -> "the rgmanagers have not agreed on the services yet");
-                var rgmanager = RgClient.connect(paths, "ccs_tool")) {
+    public static List<String> beforeUpdate(Paths paths, String program, PrintStream err) {
+        try (var _ = WaitReporter.start(program, err, () -> "the rgmanagers have not agreed on the services yet");
+                var rgmanager = RgClient.connect(paths, program)) {
             return notes(rgmanager.agreedServices(), Instant.now());
         } catch (IOException | RefusedException _) {
             // An update needs no rgmanager, and may be what repairs it.

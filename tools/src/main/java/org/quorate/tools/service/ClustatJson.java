@@ -1,6 +1,6 @@
 package org.quorate.tools.service;
 
-import static org.quorate.tools.service.JsonText.object;
+import static org.quorate.tools.cli.JsonText.object;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.tools.cli.JsonText;
 
 /** The cluster as JSON, as docs/clustat-json.md describes it. */
 public final class ClustatJson {

@@ -13,12 +13,13 @@ import org.quorate.health.ProblemKind;
 import org.quorate.time.Clock;
 
 /**
- * {@code clusvcadm -R SERVICE --rolling}: restarts the instances of a service one at a time, the primary last. Each
- * step waits until the service is as redundant as it was before, and the first that fails ends the command.
+ * Restarts the instances of a service one at a time, the primary last. Each step waits until the service is as
+ * redundant as it was before, and the first that fails ends the command.
  *
  * @param patience how long an instance may take for that
  */
-public record RollingRestart(String service, Status status, Requests requests, PrintStream err, Duration patience) {
+public record RollingRestart(String program, String service, Status status, Requests requests, PrintStream err,
+        Duration patience) {
     /** For the command. */
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -54,7 +55,7 @@ public record RollingRestart(String service, Status status, Requests requests, P
     public int run() throws IOException {
         var before = running(status.read());
         if (before.isEmpty()) {
-            err.println("clusvcadm: " + service + " has no running instances; '--rolling' is for services with some");
+            err.println(program + ": " + service + " has no running instances to restart in turn");
             return 1;
         }
         var replicas = before.stream().filter(one -> !one.role().equals("primary")).map(ClusterStatus.Instance::node)
@@ -66,7 +67,7 @@ public record RollingRestart(String service, Status status, Requests requests, P
             }
             return 0;
         } catch (Stopped stopped) {
-            err.println("clusvcadm: the rolling restart of " + service + " has stopped; the other instances run on");
+            err.println(program + ": the rolling restart of " + service + " has stopped; the other instances run on");
             return stopped.exitStatus;
         }
     }
@@ -102,7 +103,8 @@ public record RollingRestart(String service, Status status, Requests requests, P
             var rows = now.instances().stream().filter(one -> one.service().equals(service)).toList();
             if (!Clock.MONOTONIC.now().isBefore(deadline) || rows.stream().anyMatch(one -> one.state().equals("failed")
                     && before.stream().anyMatch(old -> old.node().equals(one.node())))) {
-                rows.forEach(one -> err.println("clusvcadm: " + one.node() + ": " + one.state() + " " + one.note()));
+                rows.forEach(one ->
+                        err.println(program + ": " + one.node() + ": " + one.state() + " " + one.note()));
                 throw new Stopped(1);
             }
             LockSupport.parkNanos(LOOK.toNanos());

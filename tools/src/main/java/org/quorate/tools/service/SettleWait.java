@@ -35,26 +35,40 @@ public record SettleWait(Duration limit) {
 
     /** Waits until the cluster has settled, and returns the exit status. */
     public int run(Paths paths, String program, PrintStream out, PrintStream err) {
-        var reason = new AtomicReference<>("");
         RgReply.Ended ended;
-        try (var _ = WaitReporter.start(program, err, reason::get)) {
-            ended = new OrderClient(paths, program).awaitSettled(limit, reason::set);
-        } catch (RefusedException tooOld) {
-            ended = new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
+        try {
+            ended = await(paths, program, err);
         } catch (IOException missing) {
-            err.println(program + ": cannot wait for the cluster to settle: " + (Errno.isDenied(missing)
-                    ? "only root may do that" : "cmand or rgmanager does not answer on this node"));
+            err.println(program + ": " + missing.getMessage());
             return 1;
         }
-        out.println(switch (ended.result()) {
-            case SUCCESS -> "The cluster has settled";
-            case WARNING -> "The cluster has settled, but a service needs attention";
-            case TRY_AGAIN, NO_QUORUM -> "The cluster has not settled within " + limit.toSeconds() + " s";
-            default -> "Cannot wait for the cluster to settle";
-        });
+        out.println(inWords(ended.result()));
         if (!ended.why().isEmpty()) {
             err.println(program + ": " + ended.why());
         }
         return ended.result().exitStatus();
+    }
+
+    /** Waits as {@link OrderClient#awaitSettled} does, and says meanwhile what is going on. */
+    public RgReply.Ended await(Paths paths, String program, PrintStream err) throws IOException {
+        var reason = new AtomicReference<>("");
+        try (var _ = WaitReporter.start(program, err, reason::get)) {
+            return new OrderClient(paths, program).awaitSettled(limit, reason::set);
+        } catch (RefusedException tooOld) {
+            return new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
+        } catch (IOException missing) {
+            throw new IOException("cannot wait for the cluster to settle: " + (Errno.isDenied(missing)
+                    ? "only root may do that" : "cmand or rgmanager does not answer on this node"), missing);
+        }
+    }
+
+    /** The result of a wait, for people. */
+    public String inWords(ServiceResult result) {
+        return switch (result) {
+            case SUCCESS -> "The cluster has settled";
+            case WARNING -> "The cluster has settled, but a service needs attention";
+            case TRY_AGAIN, NO_QUORUM -> "The cluster has not settled within " + limit.toSeconds() + " s";
+            default -> "Cannot wait for the cluster to settle";
+        };
     }
 }

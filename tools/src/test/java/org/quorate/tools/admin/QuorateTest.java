@@ -24,6 +24,15 @@ class QuorateTest {
         setup shop a b -a fence_x -o ip=1               | cannot tell a from another node
         setup shop a -a fence_x -p /dev/null            | cannot read a password
         setup shop a -t 0                               | at least 1 second
+        stauts                                          | did you mean "status"?
+        service stpo web                                | did you mean "stop"?
+        node drain a --dryrun                           | did you mean "--dry-run"?
+        service                                         | subcommand
+        service ban web a --for soon                    | '--for' takes a time
+        service set web password hunter2                | is not KEY=VALUE
+        stop --all a                                    | either --all or nodes
+        history --since yesterday                       | --since takes a time
+        config apply /nonexistent                       | cannot read /nonexistent
         report ../a                                     | is not a host name
         """)
     void wrongUsageIsOneLineWithoutPasswords(String line, String message) {

@@ -37,7 +37,7 @@ class RollingRestartTest {
         """)
     void restartsOneAtATime(String states, String trouble, String requests, int exit, String because)
             throws IOException {
-        var restart = new RollingRestart(SERVICE, () -> status(states, trouble), (request, node) -> {
+        var restart = new RollingRestart("clusvcadm", SERVICE, () -> status(states, trouble), (request, node) -> {
             asked.add((request == ServiceRequest.RESTART ? "R" : "r") + node);
             return trouble.equals("refused") ? 5 : 0;
         }, new PrintStream(err, true, UTF_8), Duration.ZERO);

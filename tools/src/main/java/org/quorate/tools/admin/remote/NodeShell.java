@@ -79,6 +79,15 @@ public record NodeShell(String name) {
         }
     }
 
+    /** Whether the name leads to this machine. */
+    public boolean isThisMachine() {
+        try {
+            return isLocal();
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
     private boolean isLocal() throws IOException {
         try {
             var address = InetAddress.getByName(name);

@@ -1,11 +1,15 @@
 package org.quorate.tools.admin.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.config.ClusterConfig;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.remote.NodeSteps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,6 +18,12 @@ import picocli.CommandLine.Parameters;
 public final class FenceProbe implements Callable<Integer> {
     @Parameters(paramLabel = "NODE")
     private String name;
+
+    /** Has one node ask the devices of another. */
+    static List<String> problems(NodeSteps steps, String asker, String target, byte[] configuration) {
+        return NodeSteps.failures(steps.runOn(List.of(asker), "quorate probe-fence " + target,
+                new String(configuration, UTF_8)), _ -> "; check the agent and the fence options for " + target);
+    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {

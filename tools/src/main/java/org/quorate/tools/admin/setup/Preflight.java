@@ -1,5 +1,6 @@
 package org.quorate.tools.admin.setup;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,12 +11,26 @@ import org.quorate.config.WatchdogConfig;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.Schema;
 import org.quorate.system.Version;
+import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.wire.arbiter.ArbiterKey;
 
 /** The rules for whether nodes can become the planned cluster. Each problem is one line that ends with a remedy. */
 record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     static final String KEY = "authkey";
     static final String CONFIGURATION = "cluster.conf";
+
+    /** Reads the nodes' state, and checks their installation and their names. */
+    static Preflight inspect(ClusterPlan plan, NodeSteps steps) throws IOException {
+        steps.begin("Checking access and installation");
+        var results = steps.runOn(plan.nodes(), NodeFacts.script(plan.hosts()), "");
+        steps.require(NodeSteps.failures(results, NodeSteps::needsSsh));
+        var preflight = new Preflight(plan,
+                results.stream().map(result -> NodeFacts.parse(result.getKey(), result.getValue().out())).toList());
+        steps.require(preflight.installationProblems());
+        steps.begin("Checking names");
+        steps.require(preflight.nameProblems());
+        return preflight;
+    }
 
     List<String> installationProblems() {
         var problems = new ArrayList<String>();
@@ -55,8 +70,8 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         return address.startsWith("127.") || address.equals("::1");
     }
 
-    /** Files from an earlier run are fine. Files of another cluster are not. */
-    List<String> fileProblems(Optional<FencePlan> fencing) {
+    /** All nodes that have a key must have the same. */
+    List<String> keyProblems() {
         var problems = new ArrayList<String>();
         for (String key : List.of(KEY, ArbiterKey.FILE)) {
             var holders = nodes.stream().filter(node -> node.file(key).isPresent()).toList();
@@ -67,6 +82,12 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
                 }
             }
         }
+        return problems;
+    }
+
+    /** Files from an earlier run are fine. Files of another cluster are not. */
+    List<String> fileProblems(Optional<FencePlan> fencing) {
+        var problems = new ArrayList<>(keyProblems());
         for (var node : nodes) {
             node.file(CONFIGURATION).flatMap(bytes -> configurationProblem(bytes, fencing))
                     .ifPresent(problem -> problems.add(node + ": /etc/cluster/cluster.conf " + problem));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.cli.PasswordFile;
 import org.quorate.config.network.ArbiterAddress;
+import org.quorate.tools.admin.remote.NodeSteps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,7 +55,7 @@ public final class SetupCommand implements Callable<Integer> {
 
     @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS",
             description = "The time limit of each step. Default: ${DEFAULT-VALUE}.")
-    private int timeoutSeconds = 180;
+    private int timeoutSeconds = NodeSteps.USUAL_SECONDS;
 
     @Option(names = {"-n", "--dry-run"}, description = "Only check, and list the changes.")
     private boolean dryRun;

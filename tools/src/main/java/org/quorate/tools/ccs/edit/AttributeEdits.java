@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.config.NodeConfig;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Occurs;
@@ -14,7 +15,7 @@ import org.quorate.config.xml.Element;
 /** The commands that change one attribute of what is there. */
 final class AttributeEdits {
     private static final Pattern SECTION_ATTRIBUTE = Pattern.compile("/cluster/([\\w/]+)/@(\\w+)");
-    private static final String MAINTENANCE = "maintenance";
+    private static final String MAINTENANCE = NodeConfig.MAINTENANCE;
     private static final String PATH = """
             The path is an XPath, as for ccs_test and query, in quotes for the shell:
               '/cluster/clusternodes/clusternode[@name="node1"]/@votes'

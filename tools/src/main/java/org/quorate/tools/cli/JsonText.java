@@ -1,4 +1,4 @@
-package org.quorate.tools.service;
+package org.quorate.tools.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /** JSON of maps, lists, texts, numbers and truths; an object's fields keep their order. */
-final class JsonText {
+public final class JsonText {
     private JsonText() {}
 
     /** An object of names and values in turn; a value may be {@code null}. */
-    static Map<String, Object> object(Object... namesAndValues) {
+    public static Map<String, Object> object(Object... namesAndValues) {
         var object = new LinkedHashMap<String, Object>();
         for (int at = 0; at < namesAndValues.length; at += 2) {
             object.put((String) namesAndValues[at], namesAndValues[at + 1]);
@@ -26,7 +26,7 @@ final class JsonText {
     }
 
     /** The text of a value, on lines of their own, with a newline at the end. */
-    static String of(Object value) {
+    public static String of(Object value) {
         var text = new StringWriter();
         var lines = new DefaultIndenter("  ", "\n");
         try (var out = new JsonFactory().createGenerator(text)) {

@@ -1,0 +1,137 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
+
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.TwoOwners;
+
+/** The refusals, exit codes and mistakes of {@code quorate}, on three nodes. Administration has its ordinary use. */
+@Tag("installed")
+@Tag("nightly")
+class QuorateCommandTest extends OneCluster {
+    private static final String ADD_FOLLOWER = "quorate service add app depend=service:shop script file=/etc/app";
+
+    QuorateCommandTest() {
+        super(Layout.THREE, "quorate-command");
+    }
+
+    @BeforeAll
+    void installScript() {
+        cluster.nodes().forEach(node -> sh(node, """
+                printf '#!/bin/sh\\ncase $1 in start) : > /run/app;; stop) rm -f /run/app;; *) [ -e /run/app ];; esac' \
+                    > /etc/app; chmod +x /etc/app"""));
+        sh(first(), "quorate config show > /etc/template");
+    }
+
+    @AfterEach
+    void restore() {
+        exits(0, "quorate config apply /etc/template --force && quorate service start shop");
+        TwoOwners.assertNone(cluster.service().twoOwners());
+    }
+
+    private Blade first() {
+        return cluster.nodes().getFirst();
+    }
+
+    /** Returns all that the line has printed. */
+    private String exits(int status, String line) {
+        var output = first().run(Cluster.PATIENCE, "sh", "-c", "exec 2>&1; " + line);
+        System.out.println("# " + line + "\n" + output.out());
+        assertThat(output.status()).as(output.out()).isEqualTo(status);
+        assertThat(output.out()).doesNotContain("Exception");
+        return output.out();
+    }
+
+    @Test
+    void aServiceIsStrandedOnlyByForce() {
+        exits(0, ADD_FOLLOWER);
+        assertThat(exits(0, ADD_FOLLOWER + " --json 2> /dev/null")).startsWith("{").contains("\"unchanged\"");
+
+        assertThat(exits(4, "quorate service stop shop")).contains("service:app would not run afterwards");
+        assertThat(cluster.owner()).isPresent();
+
+        assertThat(exits(0, "quorate service stop shop --force")).contains("keep_orders");
+        assertThat(cluster.nodes()).noneMatch(node -> NodeFiles.exists(node, "run/app"));
+    }
+
+    @Test
+    void aStopOutlastsAPowerCutOfAllNodes() {
+        exits(0, "quorate service stop shop");
+        cluster.nodes().forEach(Blade::powerOff);
+        cluster.nodes().forEach(Blade::powerOn);
+
+        cluster.await("all rgmanagers", () -> first().run("quorate", "status", "--json").out()
+                .split("\"rgmanager\" : true", -1).length == 4 && first().run("clusvcadm", "--wait").success());
+        assertThat(exits(0, "quorate status")).containsPattern("shop +disabled");
+        assertThat(cluster.owner()).isEmpty();
+    }
+
+    @Test
+    void aTemplateKeepsANodeDrainedAndIsAppliedOnce() {
+        Blade drained = owner();
+        String node = "node" + drained.number();
+        exits(0, "quorate node drain " + node);
+        assertThat(cluster.owner()).isPresent().isNotEqualTo(Optional.of(drained));
+
+        String saved = "sed 's/$/\\r/; 1s/^/\\xef\\xbb\\xbf/' /etc/template | quorate config apply - --json";
+        assertThat(exits(0, saved)).contains("\"changed\" : true");
+        assertThat(exits(0, saved)).contains("\"changed\" : false");
+        assertThat(exits(0, "quorate status")).containsPattern(node + " +member +.*drained");
+        exits(0, "quorate node resume " + node);
+    }
+
+    @Test
+    void anEditThatIsNotAppliedIsKept() {
+        assertThat(exits(2, "EDITOR='sed -i s/nodeid=/nodeid/' quorate config edit"))
+                .containsPattern("/tmp/cluster-\\d+.conf:\\d+").contains("Your edit is in /tmp/cluster-");
+        assertThat(exits(2, "EDITOR='sed -i s/nodeid=.2./nodeid=\\\"1\\\"/' quorate config edit")).contains("nodeid");
+        assertThat(exits(1, "EDITOR=absent quorate config edit")).contains("nothing was changed");
+        assertThat(exits(1, "EDITOR='quorate service set shop max_restarts=2 && echo >>' quorate config edit"))
+                .contains("meanwhile", "Your edit is in");
+        assertThat(exits(0, "EDITOR='sed -i s/max_restarts=.2./max_restarts=\\\"3\\\"/' quorate config edit"))
+                .contains("is in force").doesNotContain("Your edit");
+    }
+
+    @Test
+    void anUnappliedChangeOfTheLocalFileIsNotOverwritten() {
+        sh(first(), "echo '<!-- soon -->' >> /etc/cluster/cluster.conf");
+
+        assertThat(exits(4, "quorate service set shop max_restarts=2")).contains("never applied");
+        exits(0, "quorate config apply /etc/cluster/cluster.conf && quorate config show | grep soon");
+    }
+
+    @Test
+    void aFencedNodesServiceRunsElsewhereWhenTheCommandReturns() {
+        exits(0, "quorate service move shop node2");
+
+        assertThat(exits(0, "quorate node fence node2")).contains("service:shop moves from node2");
+        assertThat(cluster.owner()).isPresent().isNotEqualTo(Optional.of(cluster.nodes().get(1)));
+        cluster.awaitHealth();
+    }
+
+    @Test
+    void namesAreCompletedAndCorrected() {
+        assertThat(exits(2, "quorate service move shpo")).hasLineCount(1).contains("did you mean \"shop\"?");
+        assertThat(exits(2, "quorate node drain nod2 --json 2> /dev/null")).contains("\"failed\"", "node2");
+        assertThat(exits(0, """
+                bash -c '. /usr/share/bash-completion/completions/quorate
+                    ask() { COMP_WORDS=(quorate "$@") COMP_CWORD=$# COMP_LINE="quorate $*"; _quorate_with_names
+                        echo "${COMPREPLY[*]}"; }
+                    ask serv; ask service move sh; ask service move shop no; ask node drain --dry' 2> /dev/null"""))
+                .isEqualTo("service\nshop\nnode1 node2 node3\n--dry-run\n");
+    }
+
+    @Test
+    void anyUserGetsTheStatusAndChangesNothing() {
+        assertThat(Cluster.asNobody(first(), "quorate status; quorate config show; quorate service why shop").out())
+                .containsPattern("shop +started").contains("<clusternode", "Recent decisions")
+                .doesNotContain("PASSW0RD", "\033");
+        assertThat(Cluster.asNobody(first(), "quorate service stop shop").err()).contains("only root");
+    }
+}

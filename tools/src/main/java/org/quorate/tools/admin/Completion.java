@@ -1,0 +1,90 @@
+package org.quorate.tools.admin;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.agents.Agents;
+import org.quorate.tools.admin.change.Names;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate generate-completion}: bash completes the commands by itself, and asks for names. */
+@Command(name = "generate-completion", description = "Print the completion script for bash.")
+final class Completion implements Callable<Integer> {
+    /** Not compgen, which would expand the names. */
+    private static final String NAMES = """
+
+            _quorate_with_names() {
+              _complete_quorate "$@"
+              local word=${COMP_WORDS[COMP_CWORD]} name
+              [[ $COMP_CWORD -gt 1 && $word != -* ]] || return 0
+              local -a names
+              mapfile -t names < <("${COMP_WORDS[0]}" complete-names -- "${COMP_WORDS[@]:1:COMP_CWORD-1}" 2>/dev/null)
+              [[ ${#names[@]} -gt 0 ]] || return 0
+              COMPREPLY=()
+              for name in "${names[@]}"; do
+                [[ $name != "$word"* ]] || COMPREPLY+=("$(printf %q "$name")")
+              done
+            }
+            complete -F _quorate_with_names -o default quorate
+            """;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        spec.commandLine().getOut().print(AutoComplete.bash("quorate", Quorate.commandLine()) + NAMES);
+        spec.commandLine().getOut().flush();
+        return 0;
+    }
+
+    /** Prints the names that can follow these words. */
+    @Command(name = "complete-names", hidden = true)
+    static final class NextNames implements Callable<Integer> {
+        @Parameters
+        private List<String> words = new ArrayList<>();
+
+        @Override
+        public Integer call() throws IOException {
+            var paths = Paths.ofSystem();
+            List<String> names = switch (nextLabel(words)) {
+                case "SERVICE" -> Names.ofActive(paths).services();
+                case "NODE" -> Names.ofActive(paths).nodes();
+                case "AGENT", "AGENT|KEY=VALUE" -> new Agents(paths).all().stream().map(Agents.Agent::shortName)
+                        .distinct().toList();
+                default -> List.of();
+            };
+            names.forEach(System.out::println);
+            return 0;
+        }
+
+        /** The label of the option's value or of the parameter that comes next; empty if there is none. */
+        static String nextLabel(List<String> words) {
+            var command = Quorate.commandLine(words).getCommandSpec();
+            int position = 0;
+            var pending = Optional.<String>empty();
+            for (String word : words) {
+                if (pending.isPresent()) {
+                    pending = Optional.empty();
+                } else if (word.startsWith("-")) {
+                    pending = Optional.ofNullable(command.optionsMap().get(word))
+                            .filter(option -> option.arity().min() > 0).map(option -> option.paramLabel());
+                } else if (command.subcommands().containsKey(word)) {
+                    command = command.subcommands().get(word).getCommandSpec();
+                } else {
+                    position++;
+                }
+            }
+            int next = position;
+            return pending.orElse(command.positionalParameters().stream().filter(one -> one.index().contains(next))
+                    .map(one -> one.paramLabel()).findFirst().orElse(""));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.ccs.CcsClient;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.read.StatusReader;
+import org.quorate.system.Paths;
+import org.quorate.tools.cli.Errno;
+import org.quorate.whatif.Plan;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.whatif.Question;
+import org.quorate.whatif.Scenario;
+
+/** The cluster.conf that was in force when a command began. A later update by another makes its own fail. */
+public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
+    /** The name under which the daemons know this command. */
+    public static final String PROGRAM = "quorate";
+    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
+
+    /** Asks ccsd, which answers only root. */
+    public static ActiveConfig read(Paths paths) throws IOException {
+        try (var ccsd = connect(paths)) {
+            byte[] document = ccsd.document().document();
+            return new ActiveConfig(paths, new Draft(document), ClusterConfig.despiteErrors(ClusterFile.parse(document)
+                    .root().orElseThrow(() -> new IOException("the active cluster.conf is damaged"))));
+        }
+    }
+
+    /** A connection to ccsd, or the reason why there is none. */
+    public static CcsClient connect(Paths paths) throws IOException {
+        try {
+            return CcsClient.connect(paths, PROGRAM);
+        } catch (IOException missing) {
+            throw new IOException(Errno.isDenied(missing) ? "only root may do this; run it as root"
+                    : "the cluster does not run on this node; use a member, or run 'quorate start'", missing);
+        }
+    }
+
+    /** The nodes and services. */
+    public Names names() {
+        return new Names(config.root());
+    }
+
+    /** A configured node. */
+    public NodeConfig node(String name) throws WrongInput {
+        names().node(name);
+        return config.node(name).orElseThrow();
+    }
+
+    /** The cluster's state now. */
+    public ClusterStatus status() throws IOException {
+        try (var reader = new StatusReader(paths, new StatusReader.Options(PROGRAM, DAEMON_LIMIT, Optional.empty()))) {
+            return reader.read(System.currentTimeMillis(), text -> text);
+        }
+    }
+
+    /** The same, for a change that needs quorum. */
+    public ClusterStatus quorateStatus() throws IOException {
+        var status = status();
+        if (!status.quorum().quorate()) {
+            throw new IOException("this node is not a member of a quorate cluster; 'quorate status' says why");
+        }
+        return status;
+    }
+
+    /** The effect of orders, as the daemons' own rules predict it. */
+    public Effect effectOf(List<Plan.Step> orders) {
+        return Effect.of(predictor().preview(new Plan(new byte[0], orders)), config);
+    }
+
+    /** The effect if these nodes leave in order, or else fail at once. */
+    public Effect effectOfLoss(List<String> nodes, boolean clean) {
+        var question = new Question(List.of(new Scenario(nodes, false, clean)), new byte[0], false, false);
+        try {
+            return Effect.of(predictor().ask(question).predictions().getFirst());
+        } catch (IOException unanswered) {
+            return Effect.unknown(unanswered.getMessage());
+        }
+    }
+
+    private PredictorProcess predictor() {
+        return new PredictorProcess(paths, PredictorProcess.PATIENT);
+    }
+}

@@ -1,0 +1,139 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.agents.FileFindings;
+import org.quorate.api.ccs.CcsRequest;
+import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Problem;
+import org.quorate.tools.ccs.ChangedSettings;
+import org.quorate.tools.ccs.CmanVersion;
+import org.quorate.tools.ccs.Login;
+import org.quorate.tools.ccs.UpdateEffect;
+import org.quorate.tools.service.BusyServices;
+import org.quorate.wire.RefusedException;
+
+/**
+ * A draft as the next version of cluster.conf.
+ *
+ * @param how  for the history
+ * @param file the name of the user's file that the draft is; empty if the command has made the draft
+ */
+public record ConfigChange(ActiveConfig active, Draft draft, String how, Optional<String> file) {
+    /** A draft that a command has made from the active file. */
+    public ConfigChange(ActiveConfig active, Draft draft, String how) {
+        this(active, draft, how, Optional.empty());
+    }
+
+    /** Asks the members and the predictor about the update. */
+    public PlannedChange plan() throws IOException {
+        if (isActive()) {
+            return PlannedChange.none("cluster.conf stays at version " + active.config().version()
+                    + ", which has this content.");
+        }
+        var effect = ofFile();
+        var predicted = UpdateEffect.of(active.paths(), active.draft().bytes(), next());
+        effect = effect.and(ofMembers()).and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
+                .and(Effect.of(predicted.preview(), active.config()));
+        return PlannedChange.of(effect, progress -> apply(!predicted.dangers().isEmpty(), progress));
+    }
+
+    /** Whether the draft differs from the active file in no more than its version. */
+    public boolean isActive() throws WrongInput {
+        int version = active.config().version();
+        return Arrays.equals(draft.numbered(version).bytes(), active.draft().numbered(version).bytes());
+    }
+
+    /** The draft under the next version. */
+    public byte[] next() throws WrongInput {
+        return draft.numbered(active.config().version() + 1).bytes();
+    }
+
+    /**
+     * What can be told from the files alone.
+     *
+     * @throws WrongInput if the draft has an error
+     */
+    public Effect ofFile() throws IOException {
+        var paths = active.paths();
+        byte[] before = active.draft().bytes();
+        var problems = FileFindings.of(ClusterFile.parse(next()), paths).problems();
+        var errors = problems.stream().filter(Problem::isError).toList();
+        if (!errors.isEmpty()) {
+            throw new WrongInput(inWords(errors.getFirst()) + (errors.size() == 1 || file.isEmpty() ? ""
+                    : " (ccs_config_validate lists all " + errors.size() + " errors)"));
+        }
+        var settings = ChangedSettings.lines(paths, before, next());
+        var notes = new ArrayList<>(List.of("cluster.conf gets version " + (active.config().version() + 1)
+                + (settings.isEmpty() ? ", with the same settings." : ":")));
+        settings.forEach(line -> notes.add("  " + line));
+        Problem.added(FileFindings.of(ClusterFile.parse(before), paths).problems(), problems).stream()
+                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
+                .forEach(problem -> notes.add(file.isPresent() ? inWords(problem) : "Warning: " + inWords(problem)));
+        return new Effect(notes, List.of(), hasOtherEdit() ? List.of(paths.clusterConf() + " has changes that were"
+                + " never applied, and would lose them; 'ccs_tool diff active disk' shows them") : List.of());
+    }
+
+    /** The place means nothing in a file that the user has not seen. */
+    private String inWords(Problem problem) {
+        return file.map(problem::line)
+                .orElse(problem.what() + (problem.remedy().isEmpty() ? "" : "; " + problem.remedy()));
+    }
+
+    private boolean hasOtherEdit() throws IOException {
+        var conf = active.paths().clusterConf();
+        return Files.exists(conf) && !Arrays.equals(ClusterFile.bytes(conf), active.draft().bytes())
+                && !(file.isPresent() && Files.exists(Path.of(file.get()))
+                        && Files.isSameFile(conf, Path.of(file.get())));
+    }
+
+    private Effect ofMembers() throws IOException {
+        try (var ccsd = ActiveConfig.connect(active.paths())) {
+            var effect = Effect.NONE;
+            for (var verdict : ccsd.rehearse(next()).verdicts()) {
+                if (!verdict.refusal().isEmpty()) {
+                    throw new IOException(verdict.node() + " would refuse the update: " + verdict.refusal());
+                }
+                for (String lack : verdict.lacks()) {
+                    effect = effect.noting("Warning: " + verdict.node() + " has no " + lack);
+                }
+            }
+            return effect;
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    /**
+     * Brings the draft into force on all members.
+     *
+     * @param despiteDangers whether ccsd is to accept what {@link ClusterChange#dangers} names
+     */
+    public void apply(boolean despiteDangers, PrintWriter progress) throws IOException {
+        var paths = active.paths();
+        BusyServices.beforeUpdate(paths, ActiveConfig.PROGRAM, System.err).forEach(progress::println);
+        try (var ccsd = ActiveConfig.connect(paths)) {
+            var updated = ccsd.update(new CcsRequest.Update(next(), Login.ofCaller(), how, despiteDangers));
+            progress.println("Version " + updated.to() + " of cluster.conf is in force.");
+            updated.troubles().forEach(trouble -> progress.println("Warning: it is not on the disk of " + trouble));
+            tellCman(updated.to(), progress);
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    private void tellCman(int version, PrintWriter progress) {
+        try {
+            CmanVersion.tell(active.paths(), version);
+        } catch (IOException | RefusedException late) {
+            progress.println("Warning: " + late.getMessage());
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package org.quorate.tools.admin.change;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.cli.ShortList;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
+import org.quorate.tools.admin.whatif.PredictionReport;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Preview;
+
+/**
+ * What a change is predicted to do.
+ *
+ * @param notes    lines about cluster.conf, the nodes and quorum
+ * @param services those that it touches
+ * @param risks    the reasons, other than a stranded service, for which it needs {@code --force}
+ */
+public record Effect(List<String> notes, List<Service> services, List<String> risks) {
+    /** No effect. */
+    public static final Effect NONE = new Effect(List.of(), List.of(), List.of());
+
+    /**
+     * The effect on one service.
+     *
+     * @param interrupted whether something of it that runs is stopped, if only for a moment
+     * @param stranded    whether it runs now and not afterwards, although nobody has asked for that
+     */
+    public record Service(String name, boolean interrupted, boolean stranded, List<String> lines) {}
+
+    public Effect {
+        notes = List.copyOf(notes);
+        services = List.copyOf(services);
+        risks = List.copyOf(risks);
+    }
+
+    /** That of an update or of orders. */
+    public static Effect of(Preview preview, ClusterConfig config) {
+        if (!preview.unknown().isEmpty()) {
+            return new Names(config.root()).services().isEmpty() ? NONE : unknown(preview.unknown());
+        }
+        return new Effect(preview.remarks().stream().map(remark -> "Note: " + remark).toList(), preview.services()
+                .stream().filter(change -> change.kind() != ServiceChange.Kind.UNTOUCHED)
+                .map(change -> new Service(change.service().text(), change.interrupts(), Preview.strands(change),
+                        lines(change, config))).toList(), List.of());
+    }
+
+    private static List<String> lines(ServiceChange change, ClusterConfig config) {
+        return change.owner() == 0 && change.kind() == ServiceChange.Kind.RESTARTED
+                ? List.of(change.service() + ": " + change.why())
+                : change.lines(id -> config.node(id).map(NodeConfig::name).orElse("node " + id));
+    }
+
+    /** That of a loss of nodes. */
+    public static Effect of(Prediction prediction) {
+        var votes = prediction.votes();
+        String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
+                + " votes present and " + votes.needed() + " needed";
+        var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
+                prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
+                                || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS))
+                        .map(one -> new Service(one.service(), !one.is(Fate.STARTS), one.goesDown(),
+                                List.of(PredictionReport.line(one)))).toList(),
+                prediction.verdict().equals("unknown") ? List.of("the effect on some services is unknown") : List.of());
+        return votes.quorate() ? effect.noting("Afterwards " + quorum + ".") : effect.risking(quorum);
+    }
+
+    /** That of a change which could not be rehearsed. It might strand a service. */
+    public static Effect unknown(String why) {
+        return NONE.risking("the effect on the services is unknown, because " + why);
+    }
+
+    /** The same with one more note. */
+    public Effect noting(String line) {
+        return and(new Effect(List.of(line), List.of(), List.of()));
+    }
+
+    /** The same with one more risk. */
+    public Effect risking(String line) {
+        return and(new Effect(List.of(), List.of(), List.of(line)));
+    }
+
+    /** This, and then the other. */
+    public Effect and(Effect other) {
+        return new Effect(Stream.concat(notes.stream(), other.notes.stream()).toList(),
+                Stream.concat(services.stream(), other.services.stream()).toList(),
+                Stream.concat(risks.stream(), other.risks.stream()).toList());
+    }
+
+    /** The same for a user who has asked that these services stop. */
+    public Effect meaningToStop(Predicate<String> meant) {
+        return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
+                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks);
+    }
+
+    /** The same without these services. */
+    public Effect except(Collection<String> untouched) {
+        return new Effect(notes, services.stream().filter(one -> !untouched.contains(one.name())).toList(), risks);
+    }
+
+    /** All reasons for which the change needs {@code --force}. */
+    public List<String> objections() {
+        var stranded = services.stream().filter(Service::stranded).map(Service::name).toList();
+        return Stream.concat(Stream.of(ShortList.ofServices(stranded) + " would not run afterwards")
+                .filter(_ -> !stranded.isEmpty()), risks.stream()).toList();
+    }
+
+    /** The lines for people. */
+    public List<String> lines() {
+        return Stream.of(notes.stream(), services.stream().flatMap(one -> one.lines().stream()),
+                        risks.stream().map(risk -> "Warning: " + risk),
+                        Stream.of("No running service is interrupted.")
+                                .filter(_ -> risks.isEmpty() && services.stream().noneMatch(Service::interrupted)))
+                .flatMap(some -> some).toList();
+    }
+}

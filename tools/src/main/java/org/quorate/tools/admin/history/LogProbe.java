@@ -1,0 +1,87 @@
+package org.quorate.tools.admin.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.system.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The node's side of {@code quorate history}: prints its clock, and the newest entries of its daemons' logs. */
+@Command(name = "probe-history", hidden = true)
+public final class LogProbe implements Callable<Integer> {
+    static final int MOST_ENTRIES = 20_000;
+    static final String CLOCK = "clock ";
+    static final String CUT = "cut";
+    private static final List<String> DAEMONS = List.of("ccsd", "cmand", "qdiskd", "dlmd", "fenced", "rgmanager");
+
+    @Parameters(paramLabel = "SINCE_MS")
+    private long sinceMs;
+
+    @Option(names = "--verbose")
+    private boolean verbose;
+
+    /** For picocli. */
+    public LogProbe() {}
+
+    @Override
+    public Integer call() throws IOException {
+        var out = new StringBuilder(CLOCK + System.currentTimeMillis() + "\n");
+        var newest = new PriorityQueue<>(Comparator.comparingLong(LogEntry::atMs));
+        boolean cut = false;
+        for (Path file : files(Paths.ofSystem())) {
+            try (var lines = open(file)) {
+                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                    LogEntry.ofLogged(line, ZoneId.systemDefault())
+                            .filter(entry -> entry.atMs() >= sinceMs && (verbose || !entry.isRoutine()))
+                            .ifPresent(newest::add);
+                    cut |= newest.size() > MOST_ENTRIES && newest.poll() != null;
+                }
+            }
+        }
+        newest.forEach(entry -> out.append(entry.sent()).append('\n'));
+        System.out.print(cut ? out + CUT + "\n" : out);
+        return 0;
+    }
+
+    /** The logs with their rotated copies, unless those are older than the time asked for. */
+    private SortedSet<Path> files(Paths paths) throws IOException {
+        var config = ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors);
+        var files = new TreeSet<Path>();
+        for (Path log : DAEMONS.stream().flatMap(daemon -> Stream.concat(Stream.of(paths.logFile(daemon)),
+                config.stream().map(one -> paths.at(one.logging().of(daemon).logfile())))).toList()) {
+            var copies = Pattern.compile(Pattern.quote(log.getFileName().toString()) + "([.-][0-9][0-9_-]*(\\.gz)?)?");
+            if (Files.isDirectory(log.getParent())) {
+                try (var all = Files.list(log.getParent())) {
+                    all.filter(file -> copies.matcher(file.getFileName().toString()).matches()
+                            && Files.isRegularFile(file) && file.toFile().lastModified() >= sinceMs)
+                            .forEach(files::add);
+                }
+            }
+        }
+        return files;
+    }
+
+    private static BufferedReader open(Path file) throws IOException {
+        var bytes = Files.newInputStream(file);
+        return new BufferedReader(new InputStreamReader(
+                file.toString().endsWith(".gz") ? new GZIPInputStream(bytes) : bytes, UTF_8));
+    }
+}

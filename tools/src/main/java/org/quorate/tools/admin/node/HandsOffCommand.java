@@ -1,0 +1,61 @@
+package org.quorate.tools.admin.node;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Orders;
+import org.quorate.tools.admin.change.PlannedChange;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate pause} and {@code quorate resume}. */
+public sealed class HandsOffCommand implements Callable<Integer> {
+    private final boolean pauses;
+
+    @Mixin
+    private ChangeOptions options;
+
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "By default all nodes.")
+    private Optional<String> node = Optional.empty();
+
+    /** {@code quorate pause}. */
+    @Command(name = "pause", description = "Take the cluster's hands off the services, which keep running.")
+    public static final class Pause extends HandsOffCommand {
+        /** For picocli. */
+        public Pause() {
+            super(true);
+        }
+    }
+
+    /** {@code quorate resume}. */
+    @Command(name = "resume", description = "End that pause.")
+    public static final class Resume extends HandsOffCommand {
+        /** For picocli. */
+        public Resume() {
+            super(false);
+        }
+    }
+
+    private HandsOffCommand(boolean pauses) {
+        this.pauses = pauses;
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            int id = node.isPresent() ? active.node(node.get()).id() : 0;
+            active.quorateStatus();
+            var effect = Effect.NONE.noting("The services of " + node.orElse("all nodes") + (pauses
+                    ? " keep running, but nothing checks them or takes them over until 'quorate resume'."
+                    : " are checked and recovered again."));
+            return PlannedChange.of(effect, progress -> new Orders(paths).give(
+                    pauses ? new ServiceOrder.HandsOff(id) : new ServiceOrder.HandsOn(id, false), progress));
+        });
+    }
+}

@@ -1,0 +1,145 @@
+package org.quorate.tools.admin.node;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.config.xml.Problem;
+import org.quorate.health.ClusterStatus;
+import org.quorate.system.Paths;
+import org.quorate.tools.FenceNode;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ConfigChange;
+import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.PlannedChange;
+import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.admin.remote.NodeDaemons;
+import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.admin.setup.Newcomer;
+import org.quorate.tools.fence.LocalAgents;
+
+/** The changes of one node of a quorate cluster, each with its prediction. */
+final class NodeChanges {
+    private final ActiveConfig active;
+    private final NodeDrafts drafts;
+    private final ClusterStatus status;
+    private final NodeSteps steps;
+
+    NodeChanges(Paths paths, NodeSteps steps) throws IOException {
+        active = ActiveConfig.read(paths);
+        drafts = new NodeDrafts(active.draft());
+        status = active.quorateStatus();
+        this.steps = steps;
+    }
+
+    PlannedChange drain(String node, boolean drained) throws IOException {
+        return new ConfigChange(active, drafts.drained(node, drained), "quorate node " + (drained ? "drain" : "resume"))
+                .plan();
+    }
+
+    /** A node that cluster.conf has already gets the remaining steps. */
+    PlannedChange add(String node, Optional<String> altname, Map<String, String> fenceValues)
+            throws IOException, InterruptedException {
+        requireHostName(node);
+        if (status.nodes().stream().anyMatch(one -> one.name().equals(node) && one.rgmanager())) {
+            return PlannedChange.none(node + " is a member already.");
+        }
+        requireSettled(node);
+        var change = new ConfigChange(active, active.config().node(node).isPresent() ? active.draft()
+                : drafts.add(node, altname, fenceValues), "quorate node add");
+        var update = change.plan();
+        var newcomer = newcomer(node, change, node);
+        newcomer.check();
+        return update.then(PlannedChange.of(Effect.NONE.noting(node + " gets the key, and starts now and at boot."),
+                _ -> {
+                    steps.beginChanging();
+                    newcomer.admit();
+                }));
+    }
+
+    PlannedChange remove(String node) throws IOException {
+        requireOther(node);
+        return retire(node, new ConfigChange(active, drafts.remove(node), "quorate node remove"));
+    }
+
+    PlannedChange rename(String node, String name) throws IOException {
+        requireOther(node);
+        requireHostName(name);
+        var change = new ConfigChange(active, drafts.rename(node, name), "quorate node rename");
+        var newcomer = newcomer(name, change, node);
+        var retirement = retire(node, change);
+        newcomer.checkIsMachineOf(node);
+        return retirement.then(PlannedChange.of(Effect.NONE.noting("The machine then joins as " + name + "."),
+                _ -> newcomer.admit()));
+    }
+
+    /** The node loses its files before the update, so that it cannot start by the votes of the old one. */
+    private PlannedChange retire(String node, ConfigChange change) throws IOException {
+        requireSettled(node);
+        var unreached = NodeSteps.failures(steps.runOn(List.of(node), "true", ""), NodeSteps::needsSsh);
+        if (!unreached.isEmpty() && status.has(node)) {
+            throw new IOException(unreached.getFirst());
+        }
+        var effect = status.has(node) ? change.ofFile().and(active.effectOfLoss(List.of(node), true))
+                : change.ofFile();
+        effect = unreached.isEmpty() ? effect.noting(node + " stops, and loses the key and the cluster's records.")
+                : effect.risking(node + " cannot be reached, and must never boot with its old files");
+        return PlannedChange.of(effect, progress -> {
+            steps.beginChanging();
+            if (unreached.isEmpty()) {
+                new NodeDaemons(steps).stop(List.of(node));
+                new NodeDaemons(steps).forget(node);
+            }
+            // Of two nodes, ccsd fears only that the absent one starts by its old file.
+            change.apply(active.config().cman().twoNode(), progress);
+        });
+    }
+
+    PlannedChange fence(String node) throws IOException {
+        requireOther(node);
+        var effect = Effect.NONE.noting(node + " is fenced without a shutdown.");
+        return PlannedChange.of(status.has(node) ? effect.and(active.effectOfLoss(List.of(node), false)) : effect,
+                _ -> {
+                    if (new FenceNode(LocalAgents.begin(ActiveConfig.PROGRAM), System.err, System.err)
+                            .run(List.of(node)) != 0) {
+                        throw new IOException(node + " was not fenced; fence_check tests its devices");
+                    }
+                });
+    }
+
+    private Newcomer newcomer(String node, ConfigChange change, String without) throws IOException {
+        var members = status.nodes().stream().map(ClusterStatus.Node::name)
+                .filter(name -> status.has(name) && !name.equals(without))
+                .sorted(Comparator.comparing(name -> !name.equals(status.node()))).toList();
+        return new Newcomer(node, members, change.isActive() ? active.draft().bytes() : change.next(), steps);
+    }
+
+    /** A node that may still run services must neither leave cluster.conf nor join without its records. */
+    private void requireSettled(String node) throws IOException {
+        if (!status.servicesKnown()) {
+            throw new IOException("rgmanager does not answer on this node; use another member");
+        }
+        if (status.isHandsOff(node)) {
+            throw new IOException(node + " is paused, so its services run without its daemons; first run"
+                    + " 'quorate resume " + node + "'");
+        }
+        if (status.nodes().stream().anyMatch(one -> one.name().equals(node) && one.state().equals("lost"))) {
+            throw new IOException(node + " has failed and is not fenced yet; 'quorate status' says what to do");
+        }
+    }
+
+    private void requireOther(String node) throws WrongInput {
+        active.node(node);
+        if (node.equals(status.node())) {
+            throw new WrongInput("this is " + node + "; run the command on another member");
+        }
+    }
+
+    private static void requireHostName(String name) throws WrongInput {
+        if (!NodeShell.isHostName(name)) {
+            throw new WrongInput(Problem.quoted(name) + " is not a host name");
+        }
+    }
+}

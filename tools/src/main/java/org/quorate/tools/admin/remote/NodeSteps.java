@@ -1,0 +1,86 @@
+package org.quorate.tools.admin.remote;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** The steps of a task on several nodes. Each is printed before it runs, and the first that fails ends the task. */
+public final class NodeSteps {
+    /** The time limit of a step unless the user gives another. */
+    public static final int USUAL_SECONDS = 180;
+    /** Lets a script that has reached its own time limit say why, before it is killed. */
+    private static final Duration LAST_WORDS = Duration.ofSeconds(10);
+
+    private final Duration limit;
+    private final PrintWriter out;
+    private String step = "";
+    private boolean changing;
+
+    /** Each step may take {@code limit}. */
+    public NodeSteps(Duration limit, PrintWriter out) {
+        this.limit = limit;
+        this.out = out;
+    }
+
+    /** The checks are over. */
+    public void beginChanging() {
+        changing = true;
+    }
+
+    /** Whether {@link #beginChanging} was called. */
+    public boolean isChanging() {
+        return changing;
+    }
+
+    /** How long a script may wait for something. */
+    public long waitSeconds() {
+        return limit.minus(LAST_WORDS).toSeconds();
+    }
+
+    /** Prints a line that is no step. */
+    public void say(String line) {
+        out.println(line);
+    }
+
+    /** Prints the title of the next step. */
+    public void begin(String title) {
+        step = title;
+        out.println(title);
+    }
+
+    /** A step whose script must succeed on all of these nodes. */
+    public void change(String title, List<String> nodes, String script, String input) throws IOException {
+        begin(title + " on " + String.join(", ", nodes));
+        require(failures(runOn(nodes, script, input), _ -> ""));
+    }
+
+    /** Fails the current step if there are problems. */
+    public void require(List<String> problems) throws IOException {
+        if (!problems.isEmpty()) {
+            problems.forEach(problem -> out.println("  " + problem));
+            throw new IOException("failed at '" + step + "'. "
+                    + (changing ? "The changes listed above remain" : "Nothing was changed")
+                    + "; fix the cause and run the command again");
+        }
+    }
+
+    /** Runs a script on all of these nodes at the same time. */
+    public List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, String script, String input) {
+        return NodeShell.inParallel(nodes, node -> Map.entry(node, new NodeShell(node).run(script, input, limit)));
+    }
+
+    /** A line for each node on which a script has failed. */
+    public static List<String> failures(List<Map.Entry<String, NodeShell.Result>> all, UnaryOperator<String> remedy) {
+        return all.stream().filter(result -> !result.getValue().success())
+                .map(result -> result.getKey() + ": " + result.getValue().reason() + remedy.apply(result.getKey()))
+                .toList();
+    }
+
+    /** The remedy for a machine that cannot be reached. */
+    public static String needsSsh(String host) {
+        return "; 'ssh root@" + host + "' must work without a prompt (see ssh-copy-id)";
+    }
+}

@@ -1,0 +1,188 @@
+package org.quorate.tools.admin.service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.agents.Agents;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.ConfigChange;
+import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Settings;
+import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.service.ClustatFilter;
+import org.quorate.tools.service.ClustatJson;
+import org.quorate.tools.service.ClusterView;
+import org.quorate.tools.service.ExplanationQuery;
+import org.quorate.tools.service.Seconds;
+import org.quorate.tools.service.WhyText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command lines of {@code quorate service}. */
+@Command(name = "service", description = "Add, change, start, stop, move or explain a service.")
+public final class ServiceCommand {
+    private static final String SERVICE = "SERVICE";
+    private static final String NODE = "NODE";
+    private static final String RESOURCE = "RESOURCE";
+    private static final String OPTIONAL = "0..1";
+
+    @Spec
+    private CommandSpec spec;
+
+    private interface Edit {
+        Draft of(ServiceDrafts drafts) throws IOException;
+    }
+
+    /** For picocli. */
+    public ServiceCommand() {}
+
+    @Command(name = "add", description = "Add a service, or add resources to one. They start in the order given.",
+            footer = "%nExample: quorate service add web ip address=192.168.100.30 systemd unit=nginx.service")
+    int add(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "AGENT|KEY=VALUE", description = "The settings"
+                    + " before the first agent are the service's.") List<String> words)
+            throws IOException, InterruptedException {
+        var parsed = ResourceWords.parse(ServiceName.parse(service).name(), words, new Agents(Paths.ofSystem()));
+        return edit(options, "add", service, drafts -> drafts.add(parsed));
+    }
+
+    @Command(name = "remove", description = "Stop a service, or one of its resources, and remove it.")
+    int remove(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return edit(options, "remove", service, drafts -> drafts.remove(resource));
+    }
+
+    @Command(name = "set", description = "Change settings of a service, or of one of its resources.")
+    int set(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "[RESOURCE] KEY=VALUE",
+                    description = "An empty value removes a setting.") List<String> words,
+            @Option(names = "--check", paramLabel = "TIME", description = "How often the resource is checked.")
+            Optional<String> check) throws IOException, InterruptedException {
+        var resource = Optional.of(words.getFirst()).filter(word -> !Settings.isOne(word));
+        var settings = Settings.parse(words.subList(resource.isPresent() ? 1 : 0, words.size()));
+        if (check.isPresent() ? resource.isEmpty() : settings.isEmpty()) {
+            throw new WrongInput("give KEY=VALUE, or a resource and --check");
+        }
+        var interval = time("--check", check);
+        return edit(options, "set", service, drafts -> check.isEmpty() ? drafts.set(resource, settings)
+                : new ServiceDrafts(drafts.checkEvery(resource.orElseThrow(), interval), service)
+                        .set(resource, settings));
+    }
+
+    @Command(name = "prefer", description = "Let a service prefer these nodes, in this order. Without any, end that.")
+    int prefer(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = NODE) List<String> nodes)
+            throws IOException, InterruptedException {
+        return edit(options, "prefer", service, drafts -> drafts.prefer(nodes == null ? List.of() : nodes));
+    }
+
+    @Command(name = "start", description = "Start a service where its rules place it, or on the given node.")
+    int start(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).start(node));
+    }
+
+    @Command(name = "stop", description = "Stop a service until you start it, also over a power cut.")
+    int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).stop());
+    }
+
+    @Command(name = "move", description = "Move a service, or switch its primary over. No rule stays behind.")
+    int move(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).move(node));
+    }
+
+    @Command(name = "restart", description = "Restart a service, its instances in turn, or one of its resources.")
+    int restart(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).restart(resource));
+    }
+
+    @Command(name = "ban", description = "Keep a service off a node, and move it away if it runs there.")
+    int ban(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(paramLabel = NODE) String node,
+            @Option(names = "--for", paramLabel = "TIME", description = "End the ban after this, such as 2h.")
+            Optional<String> lasting) throws IOException, InterruptedException {
+        var time = time("--for", lasting);
+        if (lasting.isPresent() && time.isZero()) {
+            throw new WrongInput("'--for' must be at least 1 s; leave it out for a ban without an end");
+        }
+        return options.run(paths -> new ServiceOrders(paths, service).ban(node, time));
+    }
+
+    @Command(name = "clear", description = "Lift a service's bans, and forget its failures.")
+    int clear(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
+            @Option(names = {"-k", "--keep-bans"}, description = "Only forget the failures.") boolean keepBans)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var orders = new ServiceOrders(paths, service);
+            return keepBans ? orders.forgetFailures(node) : orders.forgetFailures(node).then(orders.liftBans(node));
+        });
+    }
+
+    @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")
+    int pause(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).pause(resource));
+    }
+
+    @Command(name = "resume", description = "End that pause.")
+    int resume(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).resume(resource));
+    }
+
+    @Command(name = "why", description = "Explain why a service runs where it does, or does not run.")
+    int why(@Parameters(paramLabel = SERVICE) String service,
+            @Option(names = "--json", description = "Print what 'clustat --json --why' does.") boolean json)
+            throws IOException {
+        var paths = Paths.ofSystem();
+        var name = Names.nameOf(Names.ofActive(paths).service(service));
+        var explanation = switch (ExplanationQuery.ask(paths, name)) {
+            case ExplanationQuery.Why(var why) -> why;
+            case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
+        };
+        var view = ClusterView.of(paths);
+        var out = spec.commandLine().getOut();
+        out.print(json ? new ClustatJson(view, new ClustatFilter(Optional.empty(), Optional.of(name.text()), false),
+                Optional.of(explanation)).document() : new WhyText(view, explanation, ClockText.local()).text());
+        out.flush();
+        return 0;
+    }
+
+    private static int edit(ChangeOptions options, String verb, String service, Edit edit)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            return new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service)),
+                    "quorate service " + verb).plan();
+        });
+    }
+
+    private static Duration time(String option, Optional<String> text) throws WrongInput {
+        try {
+            return text.map(given -> Seconds.parse(option, given)).orElse(Duration.ZERO);
+        } catch (IllegalArgumentException wrong) {
+            throw new WrongInput(wrong.getMessage());
+        }
+    }
+}

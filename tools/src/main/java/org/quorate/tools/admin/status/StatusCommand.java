@@ -1,0 +1,52 @@
+package org.quorate.tools.admin.status;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.quorate.system.Paths;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The command line of {@code quorate status}. */
+@Command(name = "status", description = "Show the verdict, the nodes, the services and their replicas.")
+public final class StatusCommand implements Callable<Integer> {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String CLEAR = "\033[H\033[2J";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = {"-w", "--watch"}, description = "Show it again whenever it changes, until Ctrl-C.")
+    private boolean watch;
+
+    @Option(names = "--all", description = "List every service, however many there are.")
+    private boolean all;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    /** For picocli. */
+    public StatusCommand() {}
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var out = spec.commandLine().getOut();
+        String shown = "";
+        while (true) {
+            var screen = StatusScreen.read(Paths.ofSystem(), all);
+            String text = json ? screen.json() : screen.text();
+            if (!text.equals(shown)) {
+                out.print(watch && !json && StatusScreen.isTerminal() ? CLEAR + text
+                        : shown.isEmpty() ? text : "\n" + text);
+                out.flush();
+                shown = text;
+            }
+            // Java does not end with its reader, as head(1) would expect.
+            if (!watch || System.out.checkError()) {
+                return screen.exitStatus();
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package org.quorate.tools.admin.status;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Severity;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.check.HealthReport;
+import org.quorate.tools.cli.JsonText;
+import org.quorate.tools.cli.Table;
+
+/**
+ * A report as {@code quorate status} prints it. It needs no picocli, whose start would take longer than all else.
+ *
+ * @param all whether services that simply run are listed even if there are many
+ */
+public record StatusScreen(HealthReport report, boolean all, boolean colour) {
+    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
+    private static final int MOST_SERVICES = 20;
+    private static final List<String> GOOD = List.of("member", "started", "primary", "replica");
+    private static final List<String> BAD = List.of("lost", "failed", "stopped", "unknown");
+
+    /** The state now. The launcher says whether standard output is a terminal. */
+    public static StatusScreen read(Paths paths, boolean all) {
+        return new StatusScreen(HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()), all,
+                isTerminal() && System.getenv().getOrDefault("NO_COLOR", "").isEmpty());
+    }
+
+    static boolean isTerminal() {
+        return System.getProperty("quorate.terminal") != null && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /** 0 on a member, whatever the verdict, and otherwise 1. */
+    public int exitStatus() {
+        return report.status().member() ? 0 : 1;
+    }
+
+    /** The screen. */
+    public String text() {
+        var status = report.status();
+        var lines = new ArrayList<>(verdict());
+        if (status.member()) {
+            var quorum = status.quorum();
+            lines.add("");
+            lines.add("Cluster " + status.cluster() + " is " + (quorum.quorate() ? "quorate" : "not quorate") + " with "
+                    + quorum.votes() + " of " + quorum.expected() + " votes, at version " + status.configVersion()
+                    + " of cluster.conf.");
+            lines.addAll(table(List.of("Node", "State", "Notes"), status.nodes().stream().map(this::row).toList()));
+            lines.addAll(services());
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    private List<String> verdict() {
+        var worst = report.health().worst();
+        var lines = new ArrayList<>(worst != Severity.NOTICE ? report.text(false).lines().toList()
+                : List.of("OK: no problem now; 'quorate check' also predicts the failure of each node"));
+        int colon = lines.getFirst().indexOf(':');
+        lines.set(0, painted(lines.getFirst().substring(0, colon), switch (worst) {
+            case NOTICE, BUSY -> Paint.GREEN;
+            case WARNING -> Paint.YELLOW;
+            case CRITICAL, UNKNOWN -> Paint.RED;
+        }) + lines.getFirst().substring(colon));
+        return lines;
+    }
+
+    private List<String> row(ClusterStatus.Node node) {
+        return List.of(node.name(), node.state(), notes(node.name().equals(report.status().node()) ? "this node" : "",
+                node.maintenance() ? "drained" : "",
+                node.state().equals("member") && !node.rgmanager() ? "no rgmanager" : ""));
+    }
+
+    private List<String> services() {
+        var status = report.status();
+        if (!status.servicesKnown() || status.services().isEmpty()) {
+            return List.of("", status.servicesKnown() ? "There are no services; 'quorate service add' adds one."
+                    : "The services are not known on this node.");
+        }
+        var instances = status.instances().stream().collect(Collectors.groupingBy(ClusterStatus.Instance::service));
+        boolean folds = !all && status.services().size() > MOST_SERVICES;
+        var rows = new ArrayList<List<String>>();
+        var folded = new TreeMap<String, Integer>();
+        for (var service : status.services()) {
+            var row = row(service);
+            if (folds && row.get(1).equals("started") && row.getLast().isEmpty()
+                    && !instances.containsKey(service.name())) {
+                folded.merge(service.owner(), 1, Integer::sum);
+            } else {
+                rows.add(row);
+                instances.getOrDefault(service.name(), List.of())
+                        .forEach(one -> rows.add(List.of("", one.state(), one.node(), one.note())));
+            }
+        }
+        folded.forEach((node, count) -> rows.add(List.of(count + " more", "started", node, "--all lists them")));
+        return table(List.of("Service", "State", "Node", "Notes"), rows);
+    }
+
+    private List<String> row(ClusterStatus.Service service) {
+        return List.of(Names.shortName(service.name()), report.status().stateOf(service), service.owner(),
+                notes(service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",
+                        service.restarts() > 0 ? "restarts: " + service.restarts() : ""));
+    }
+
+    private static String notes(String... notes) {
+        return Stream.of(notes).filter(note -> !note.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    /** The second column is the state. */
+    private List<String> table(List<String> head, List<List<String>> rows) {
+        var lines = Table.lines(Stream.concat(Stream.of(head), rows.stream()).toList());
+        int column = lines.getFirst().indexOf(head.get(1));
+        var table = new ArrayList<>(List.of("", lines.getFirst()));
+        for (int at = 0; at < rows.size(); at++) {
+            String line = lines.get(at + 1);
+            String state = rows.get(at).get(1);
+            table.add(line.substring(0, column) + painted(state, GOOD.contains(state) ? Paint.GREEN
+                    : BAD.contains(state) ? Paint.RED : Paint.YELLOW) + line.substring(column + state.length()));
+        }
+        return table;
+    }
+
+    private enum Paint {
+        RED(31),
+        GREEN(32),
+        YELLOW(33);
+
+        private final int code;
+
+        Paint(int code) {
+            this.code = code;
+        }
+    }
+
+    private String painted(String word, Paint paint) {
+        return colour ? "\033[" + paint.code + "m" + word + "\033[0m" : word;
+    }
+
+    /** The same for programs. */
+    public String json() {
+        var status = report.status();
+        var quorum = status.quorum();
+        return JsonText.of(JsonText.object("name", status.cluster(), "node", status.node(),
+                "verdict", report.health().verdict(), "configVersion", status.configVersion(),
+                "quorum", JsonText.object("quorate", quorum.quorate(), "votes", quorum.votes(),
+                        "needed", quorum.needed(), "expected", quorum.expected()),
+                "problems", report.health().problems().stream().map(one -> JsonText.object("kind", one.kind(),
+                        "severity", one.severity(), "subject", one.subject(), "title", one.title(),
+                        "cause", one.cause(), "remedy", one.remedy())).toList(),
+                "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
+                        "rgmanager", one.rgmanager(), "drained", one.maintenance())).toList(),
+                "servicesKnown", status.servicesKnown(),
+                "services", status.services().stream().map(one -> JsonText.object("name", one.name(),
+                        "state", status.stateOf(one), "node", one.owner(), "paused", one.frozen(),
+                        "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs())).toList(),
+                "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
+                        "node", one.node(), "state", one.state(), "role", one.role(),
+                        "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));
+    }
+}

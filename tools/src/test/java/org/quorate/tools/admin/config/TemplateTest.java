@@ -1,0 +1,50 @@
+package org.quorate.tools.admin.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.ClusterConfig;
+import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.WrongInput;
+
+class TemplateTest {
+    private static final long NOW = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
+    private static final String FILE = """
+            <cluster name="c" config_version="1">
+              <clusternodes><clusternode name="n1" nodeid="1"/></clusternodes>
+            </cluster>
+            """;
+    private static final String ACCEPTED = "  <accepted_warning kind=\"k\" until=\"2031-01-01T00:00:00Z\"/>\n";
+
+    private static String applied(String template, String active) throws WrongInput {
+        var config = ClusterConfig.despiteErrors(new Draft(active.getBytes(UTF_8)).names().root());
+        return new String(new Template("file", template.getBytes(UTF_8)).over(config, NOW).bytes(), UTF_8);
+    }
+
+    @Test
+    void drainedNodesAndAcceptedWarningsStay() throws WrongInput {
+        String active = FILE.replace("nodeid=\"1\"", "nodeid=\"1\" maintenance=\"1\"")
+                .replace("</cluster>", ACCEPTED + "</cluster>");
+
+        assertThat(applied(FILE, active)).isEqualTo(active);
+        assertThat(applied(FILE, active.replace("2031", "2029"))).doesNotContain("accepted_warning");
+    }
+
+    @Test
+    void theFileCanEndAMaintenance() throws WrongInput {
+        String file = FILE.replace("nodeid=\"1\"", "nodeid=\"1\" maintenance=\"0\"");
+
+        assertThat(applied(file, file.replace("maintenance=\"0\"", "maintenance=\"1\""))).isEqualTo(file);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<cluster", "<cluster name=c/>"})
+    void aBrokenFileIsOneLineWithItsName(String text) {
+        assertThatThrownBy(() -> applied(text, FILE)).isInstanceOf(WrongInput.class).hasMessageMatching("file:.*");
+    }
+}

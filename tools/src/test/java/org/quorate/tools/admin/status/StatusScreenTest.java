@@ -1,0 +1,68 @@
+package org.quorate.tools.admin.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
+import org.quorate.health.Health;
+import org.quorate.tools.admin.check.HealthReport;
+
+class StatusScreenTest {
+    private static final ClusterStatus.Node NODE =
+            new ClusterStatus.Node("n1", 1, 1, "member", true, false, 7, 0, 0, List.of());
+
+    private static ClusterStatus.Service service(String name, String state) {
+        return new ClusterStatus.Service("service:" + name, state, state.equals("started") ? "n1" : "", "", 0, 0, false,
+                false);
+    }
+
+    private static HealthReport report(List<ClusterStatus.Service> services, ClusterStatus.Instance... instances) {
+        return new HealthReport(new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0),
+                List.of(NODE), true, false, services, List.of(instances), Evidence.NONE), new Health(List.of()), 0);
+    }
+
+    @Test
+    void showsNodesServicesAndInstances() {
+        var report = report(List.of(service("db", "started"), service("old", "disabled")),
+                new ClusterStatus.Instance("service:db", "n1", "primary", "1", "alone\033[2J"));
+
+        assertThat(new StatusScreen(report, false, false).text()).isEqualTo("""
+                OK: no problem now; 'quorate check' also predicts the failure of each node
+
+                Cluster shop is quorate with 1 of 1 votes, at version 7 of cluster.conf.
+
+                Node  State   Notes
+                n1    member  this node
+
+                Service  State     Node  Notes
+                db       started   n1
+                         primary   n1    alone [2J
+                old      disabled
+                """);
+        assertThat(new StatusScreen(report, false, true).text()).contains("\033[32mstarted\033[0m")
+                .satisfies(text -> assertThat(text.replaceAll("\033\\[\\d+m", ""))
+                        .isEqualTo(new StatusScreen(report, false, false).text()));
+    }
+
+    @Test
+    void manyServicesFitOneScreenWithoutHidingAFault() {
+        var report = report(IntStream.range(0, 1000).mapToObj(n -> service("s" + n, n == 700 ? "failed" : "started"))
+                .toList());
+
+        assertThat(new StatusScreen(report, false, false).text()).contains("s700      failed", "999 more  started  n1")
+                .hasLineCount(10);
+        assertThat(new StatusScreen(report, true, false).text()).hasLineCount(1008);
+    }
+
+    @Test
+    void aNodeThatIsNoMemberSaysWhy() {
+        var screen = new StatusScreen(new HealthReport(ClusterStatus.stopped(List.of()), Health.unread("it hangs"), 0),
+                false, false);
+
+        assertThat(screen.text()).startsWith("UNKNOWN: ").contains("it hangs");
+        assertThat(screen.exitStatus()).isEqualTo(1);
+    }
+}
