@@ -50,10 +50,10 @@ public record Reader(Machines machines, int nodes) {
         }
     }
 
-    /** A reader repeats clustat and curl until the cluster has caught up. All others must work the first time. */
+    /** A reader repeats a status or curl until the cluster has caught up. All others must work the first time. */
     private static void check(Page.Command command, UnaryOperator<String> shell) {
         Runnable once = () -> command.assertShownIn(shell.apply("exec 2>&1; " + command.line()));
-        if (List.of("clustat", "curl").contains(command.line().split(" ")[0])) {
+        if (command.line().matches("(?s)(clustat|curl|quorate status)\\b.*")) {
             Polling.await(command.toString(), LIMIT, Duration.ofMillis(500)).pollDelay(Duration.ZERO)
                     .ignoreException(IllegalStateException.class).untilAsserted(once::run);
         } else {

@@ -68,10 +68,15 @@ class GettingStartedTest {
         assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
 
-        reader.follow(Page.of("administration.md").commands());
+        var tasks = Page.of("administration.md");
+        var rename = tasks.section("Rename a node");
+        reader.follow(tasks.commands().stream().filter(command -> !rename.contains(command)).toList());
         reportHasAllNodesAndNoSecrets();
+        pausedNodeIsNotRemoved();
+        reader.follow(rename);
         upgradeLeavesTheDaemonsRunning(machines.machine(3));
         purgeHandsOverTheService(machines.machine(3), fresh);
+        assertThat(machines.twice()).isEmpty();
         assertThat(machines.switched()).as("routine tasks fence no node").isEqualTo(switched);
     }
 
@@ -87,11 +92,17 @@ class GettingStartedTest {
         machines.everywhere("[ -z \"$(ls -A /etc/cluster)\" ] && ! pgrep java");
     }
 
+    /** Its services would run on, and another node would start them too. */
+    private void pausedNodeIsNotRemoved() {
+        assertThat(machines.sh(machines.machine(1), "quorate pause node3 && ! quorate node remove node3 --force 2>&1"
+                + " && quorate resume node3")).contains("node3 is paused");
+    }
+
     private void reportHasAllNodesAndNoSecrets() {
         var first = machines.machine(1);
         machines.sh(machines.machine(2), "echo 'the board refused secret' > /var/log/cluster/own.log");
         assertThat(machines.sh(first, "cd /tmp && quorate report -o r.tgz && stat -c %a r.tgz && tar -xvzf r.tgz"))
-                .contains("3 of 3 nodes", "\n600\n", "node1/log/fenced.log", "node3/history/cluster.conf-1-")
+                .contains("3 of 3 nodes", "\n600\n", "node1/log/fenced.log", "node2/history/cluster.conf-1-")
                 .doesNotContain("authkey");
         assertThat(machines.sh(first, "cd /tmp/quorate-report && ! grep -r secret . && cat node2/log/own.log"
                 + " node3/config/cluster.conf node3/state/cman_tool_status.txt"))
