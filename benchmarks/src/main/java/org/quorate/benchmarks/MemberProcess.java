@@ -14,6 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
+import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
@@ -62,8 +63,9 @@ public final class MemberProcess {
                 System.currentTimeMillis(), "many", 1, List.of(own.getHostAddress()),
                 List.of(GROUP.getHostAddress()), 0, 0L, VotingHistory.BLANK, NodeReport.RULES),
                 settings);
+        var summaries = new Summaries(group.self(), core);
         loop = new CoreLoop<>("member" + id, (event, now) -> {
-            var effects = core.on(event, now);
+            var effects = summaries.on(event, now);
             tellEpoch();
             return effects;
         }, this::carryOut, Clock.MONOTONIC);

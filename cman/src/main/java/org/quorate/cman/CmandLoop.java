@@ -13,6 +13,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.Membership;
+import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -48,6 +49,7 @@ final class CmandLoop implements Closeable {
 
     private final Context context;
     private final Membership core;
+    private final Summaries summaries;
     private final GroupTransport group;
     private final CounterFile memory;
     private final VotingFile votes;
@@ -84,6 +86,7 @@ final class CmandLoop implements Closeable {
             StateMark mark, RejoinMark rejoin, IntConsumer readConfiguration) {
         this.context = context;
         this.core = core;
+        this.summaries = new Summaries(group.self(), core);
         this.group = group;
         this.memory = memory;
         this.votes = votes;
@@ -145,7 +148,7 @@ final class CmandLoop implements Closeable {
             return clients.containsKey(client)
                     ? List.of(new MembershipEffect.WakeAt(now.plus(OtherKeyWait.RETRY), event)) : List.of();
         }
-        return core.on(event, now);
+        return summaries.on(event, now);
     }
 
     private void carryOut(MembershipEffect effect) {

@@ -12,7 +12,8 @@ import java.util.TreeMap;
  * @param name           its name in cluster.conf
  * @param incarnation    which start of its cmand this is; two starts of one node never have the same
  * @param votes          0..255
- * @param configVersion  of the cluster.conf that it runs with
+ * @param configVersion  of the cluster.conf that it runs with. An update need not begin an epoch, so only a status has
+ *                       the present one
  * @param groups         the groups that daemons of this node have joined, with the number of that joining: a daemon
  *                       that left and joined again has another
  * @param addresses      as numbers, the one its name resolves to first

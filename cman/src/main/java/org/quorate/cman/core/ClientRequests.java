@@ -34,14 +34,17 @@ final class ClientRequests {
     private final Ordering ordering;
     private final GatheredComplaints complaints;
     private final WatchdogGuard watchdog;
+    private final GatheredNews news;
     /** Connected clients that get events, and whether each may veto this node's leaving. */
     private final TreeMap<Long, Boolean> subscribers = new TreeMap<>();
 
-    ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints, WatchdogGuard watchdog) {
+    ClientRequests(LocalMember me, Ordering ordering, GatheredComplaints complaints, WatchdogGuard watchdog,
+            GatheredNews news) {
         this.me = me;
         this.ordering = ordering;
         this.complaints = complaints;
         this.watchdog = watchdog;
+        this.news = news;
     }
 
     /** Those that have a say before this node leaves. */
@@ -72,15 +75,16 @@ final class ClientRequests {
                 epoch.takeover());
     }
 
-    List<MembershipEffect> joinGroup(ClientAsked asked, String group, boolean stateful) {
+    List<MembershipEffect> joinGroup(ClientAsked asked, String group, boolean stateful, Moment now) {
         if (me.groups().closed()) {
             return refuse(asked, "ESHUTDOWN", "this node is leaving the cluster");
         }
         if (!me.groups().join(asked.client(), group, stateful)) {
             return refuse(asked, "EBUSY", "another program of this node is in group " + group + " already");
         }
-        me.hasNews();
-        return stateful ? withMark(asked) : List.of(done(asked));
+        var effects = new ArrayList<>(news.add(now));
+        effects.addAll(stateful ? withMark(asked) : List.of(done(asked)));
+        return effects;
     }
 
     List<MembershipEffect> leaveGroup(ClientAsked asked, String group) {

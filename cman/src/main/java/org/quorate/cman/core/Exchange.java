@@ -96,17 +96,12 @@ final class Exchange {
     void hear(Peer from, Info info) {
         silentSince.remove(from);
         var known = heard.get(from);
-        if (known == null || !isOlder(info, known)) {
+        if (known == null || !info.isOlderThan(known)) {
             heard.put(from, info);
             if (Collections.binarySearch(members, from) >= 0) {
                 summarize(from);
             }
         }
-    }
-
-    private static boolean isOlder(Info info, Info known) {
-        return info.view().number() < known.view().number()
-                || info.view().equals(known.view()) && info.round() < known.round();
     }
 
     /** Whether all peers that count have been heard in this round and want to go on without the same, told once. */

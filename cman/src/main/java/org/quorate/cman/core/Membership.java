@@ -14,6 +14,7 @@ import org.quorate.cman.core.message.CmanMessage.Ordered;
 import org.quorate.cman.core.message.Complaint;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.Peer;
+import org.quorate.cman.core.message.SharedState;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.LocalMember;
@@ -64,6 +65,7 @@ public final class Membership {
     private final DiskWait diskWait;
     private final MergeWait mergeWait;
     private final StrayViewWait strayView;
+    private final GatheredNews news;
     private final Rounds rounds;
     private final RecordStorage storage;
     private final Ordering ordering = new Ordering();
@@ -90,10 +92,11 @@ public final class Membership {
         mergeWait = new MergeWait(me);
         strayView = new StrayViewWait(me);
         withdrawal = new Withdrawal(me);
-        rounds = new Rounds(me, waiting, withdrawal, disk);
+        news = new GatheredNews(me);
+        rounds = new Rounds(me, waiting, withdrawal, disk, news);
         storage = new RecordStorage(me, rounds, disk, confirmations);
         confirmation = new EpochConfirmation(me, ordering);
-        requests = new ClientRequests(me, ordering, complaints, watchdog);
+        requests = new ClientRequests(me, ordering, complaints, watchdog, news);
         commands = new VoteCommands(me, requests);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
@@ -112,6 +115,11 @@ public final class Membership {
     /** Why the configured watchdog cannot be used; else empty. */
     public String watchdogProblem() {
         return watchdog.problem();
+    }
+
+    /** The large parts of the report that this node would give now. */
+    SharedState sharedState(Moment now) {
+        return SharedState.of(me.describe(now));
     }
 
     /** Takes what happened and gives what is to be done about it, in order. */
@@ -135,7 +143,7 @@ public final class Membership {
             case Received(var from, var message) -> hear(from, message, now);
             case ClientAsked asked -> answer(asked, now);
             case ClientGone(var client) -> lose(client, now);
-            case ConfigurationRead(var settings, var replaced) -> me.configure(settings, replaced);
+            case ConfigurationRead(var settings, var replaced) -> news.configure(settings, replaced, now);
             case ExchangeOverdue(var view, var round) -> rounds.overdue(view, round, now);
             case MembershipEvent.RecordsStored(var ticket) -> {
                 storage.written(ticket);
@@ -160,13 +168,14 @@ public final class Membership {
             case MembershipEvent.WatchdogDue() -> beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
             case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
-            case MembershipEvent.ResetDue() -> List.<MembershipEffect>of();
+            case MembershipEvent.ResetDue(), MembershipEvent.NewsDue() -> List.<MembershipEffect>of();
         });
         follow(effects, () -> watchdog.follow(now));
         resets.settle(now);
         follow(effects, () -> rounds.followState(storage.isBusy(), now));
         follow(effects, () -> rounds.followDisk(now));
         follow(effects, () -> advance(now));
+        news.follow(isAtRest(), now);
         // News waits for the record, or members that keep having some would never form one.
         if (me.newsToTell() && isAtRest()) {
             follow(effects, () -> rounds.next(now));
@@ -207,6 +216,11 @@ public final class Membership {
         return switch (message) {
             case Info info -> hearReport(from, info, now);
             case CmanMessage.AskInfo(var view, var round) -> rounds.tellAgain(from, view, round, now);
+            case CmanMessage.Summary _ -> throw new IllegalArgumentException("a summary has bypassed its layer");
+            case CmanMessage.UsesVersion(var version) -> {
+                news.heard(from, version);
+                yield List.of();
+            }
             case CmanMessage.Stored stored -> {
                 storage.heard(from, stored, now);
                 yield List.of();
@@ -259,7 +273,8 @@ public final class Membership {
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);
             case CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _, CmanMessage.Activate _,
                     CmanMessage.Stored _, CmanMessage.AskStored _, CmanMessage.AskConfirmation _,
-                    CmanMessage.Confirmed _, CmanMessage.StillStoring _ -> List.of();
+                    CmanMessage.Confirmed _, CmanMessage.StillStoring _, CmanMessage.Summary _,
+                    CmanMessage.UsesVersion _ -> List.of();
         };
     }
 
@@ -289,6 +304,7 @@ public final class Membership {
         confirmation.install(agreement);
         ordering.install(rounds.epochOf(agreement), agreement.nodes(), me.self().id());
         var effects = new ArrayList<>(me.install(agreement));
+        news.epochInstalled(agreement);
         confirmations.epochInstalled(agreement);
         effects.addAll(RecordStorage.markFormed(stored, me.voting().history()));
         // A node that waits for the id of a victim is judged again in the next round.
@@ -396,7 +412,7 @@ public final class Membership {
                 effects.addAll(departing.subscribed(asked.client(), hasSay));
                 yield effects;
             }
-            case CmanRequest.JoinGroup(var group, var stateful) -> requests.joinGroup(asked, group, stateful);
+            case CmanRequest.JoinGroup(var group, var stateful) -> requests.joinGroup(asked, group, stateful, now);
             case CmanRequest.LeaveGroup(var group) -> requests.leaveGroup(asked, group);
             case CmanRequest.HoldState hold -> requests.holdState(asked, hold);
             case CmanRequest.ReportServices(var running) -> {

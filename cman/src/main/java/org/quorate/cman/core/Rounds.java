@@ -37,16 +37,18 @@ final class Rounds {
     private final AdmissionWait waiting;
     private final Withdrawal withdrawal;
     private final DiskLease disk;
+    private final GatheredNews news;
     /** Warnings given before: a view that lasts is exchanged about more than once. */
     private final TreeMap<Peer, String> warned = new TreeMap<>();
     /** What the last complete exchange came to, until somebody takes it. */
     private Optional<Agreement> agreed = Optional.empty();
 
-    Rounds(LocalMember me, AdmissionWait waiting, Withdrawal withdrawal, DiskLease disk) {
+    Rounds(LocalMember me, AdmissionWait waiting, Withdrawal withdrawal, DiskLease disk, GatheredNews news) {
         this.me = me;
         this.waiting = waiting;
         this.withdrawal = withdrawal;
         this.disk = disk;
+        this.news = news;
     }
 
     /** The agreement of an exchange that is complete, told once. */
@@ -87,6 +89,7 @@ final class Rounds {
     private List<MembershipEffect> begin(int round, Moment now) {
         var effects = new ArrayList<MembershipEffect>();
         disk.update(exchange.counting(), now);
+        news.told();
         effects.add(new Multicast(exchange.begin(round, me.self().peer(), me.report(now), now)));
         reminders.roundBegan(exchange.missing().size());
         effects.add(new WakeAt(now.plus(retry()), new ExchangeOverdue(exchange.view(), round)));

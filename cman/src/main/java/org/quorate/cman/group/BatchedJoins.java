@@ -2,8 +2,6 @@ package org.quorate.cman.group;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Event;
@@ -17,18 +15,13 @@ import org.jgroups.protocols.pbcast.GmsImpl;
  * costs a message from each member to each other one. A failure or a leave ends the pause.
  */
 final class BatchedJoins extends GMS {
-    private static final int SMALL_CLUSTER = 8;
-    private static final Duration PAUSE_PER_NODE = Duration.ofMillis(170);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
-
     private final Duration pause;
     /** Has a permit if a member was suspected or began to leave since the last requests without a join. */
     private final Semaphore departures = new Semaphore(0);
 
     BatchedJoins(int nodes, Duration token) {
         id = ClassConfigurator.getProtocolId(GMS.class);
-        pause = Collections.min(List.of(
-                PAUSE_PER_NODE.multipliedBy(Math.max(0, nodes - SMALL_CLUSTER)), token.dividedBy(2), LONGEST_PAUSE));
+        pause = JoinPause.of(nodes, token);
     }
 
     @Override

@@ -18,7 +18,9 @@ final class GroupWire {
             .with(13, CmanMessage.AskStored.class)
             .with(14, CmanMessage.AskConfirmation.class)
             .with(15, CmanMessage.Confirmed.class)
-            .with(16, CmanMessage.StillStoring.class);
+            .with(16, CmanMessage.StillStoring.class)
+            .with(17, CmanMessage.Summary.class)
+            .with(18, CmanMessage.UsesVersion.class);
 
     private GroupWire() {}
 }

@@ -16,8 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.time.Moment;
 
 /**
  * Two partitions never act under records at once, whatever administrators say and whenever: the network falls apart,
@@ -32,6 +35,8 @@ class OneQuorumPropertiesTest {
     /** Which part of the network each node is in. */
     private final TreeMap<Integer, Integer> parts = new TreeMap<>();
     private final List<String> course = new ArrayList<>();
+    /** Until when each node that has announced a {@link StrayViewWait} may keep its last epoch. */
+    private final Map<Integer, Moment> waitsUntil = new HashMap<>();
     private int version = 1;
     private int expected = NODES;
 
@@ -136,6 +141,15 @@ class OneQuorumPropertiesTest {
         check();
     }
 
+    /** Such a node has as long to notice as a silence would give it. Nothing that it holds is given away. */
+    private boolean waitsAsVictim(int number) {
+        long own = cluster.node(number).membership.epoch().number();
+        var later = cluster.nodes().values().stream().map(n -> n.membership.epoch())
+                .filter(epoch -> epoch.quorate() && epoch.number() > own).toList();
+        return waitsUntil.containsKey(number) && cluster.now().isBefore(waitsUntil.get(number)) && !later.isEmpty()
+                && later.stream().allMatch(epoch -> epoch.isVictim(new NodeId(number)));
+    }
+
     private void check() {
         for (var told : cluster.told()) {
             if (!told.effect().line().isEmpty()) {
@@ -143,9 +157,14 @@ class OneQuorumPropertiesTest {
             }
             if (told.effect() instanceof MembershipEffect.RememberEpoch(var epoch)) {
                 remembered.put(told.node(), epoch);
+                waitsUntil.remove(told.node());
+            }
+            if (told.effect() instanceof MembershipEffect.WakeAt(var end, MembershipEvent.StrayViewOverdue())) {
+                waitsUntil.put(told.node(), end);
             }
         }
         List<Epoch> quorate = cluster.nodes().values().stream()
+                .filter(n -> !waitsAsVictim(n.number))
                 .map(n -> n.membership.epoch())
                 .filter(epoch -> epoch.quorate() && !epoch.takeover().underWay())
                 .toList();

@@ -73,7 +73,7 @@ final class SimulatedCluster {
             this.settings = settings;
             this.self = self;
             this.membership = new Membership(self, settings);
-            core = membership::on;
+            core = new Summaries(peer, membership)::on;
         }
 
         /** Puts an {@link OldNode} in the place of its membership. */
@@ -222,6 +222,10 @@ final class SimulatedCluster {
             }
         }
         throw new AssertionError();
+    }
+
+    Moment now() {
+        return time.now();
     }
 
     /** Time passes; whatever is due is handled, and what follows from it. */

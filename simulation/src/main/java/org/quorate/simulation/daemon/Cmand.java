@@ -16,6 +16,7 @@ import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.cman.core.Membership;
+import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
@@ -49,7 +50,7 @@ public final class Cmand implements GroupMember.Listener {
 
     private final SimulatedNode node;
     private final SimulatedProcess process;
-    private final Membership core;
+    private final Summaries core;
     private final GroupMember member;
     private final double clockRate;
     private final SortedMap<Long, Client> clients = new TreeMap<>();
@@ -82,9 +83,10 @@ public final class Cmand implements GroupMember.Listener {
         var peer = new Peer(machine + "/" + incarnation);
         var config = node.config();
         var seen = (Long) machine.disk().getOrDefault(EPOCH, 0L);
-        core = new Membership(new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
+        var self = new LocalIdentity(peer, machine.id(), machine.name(), incarnation, config.name(),
                 config.cman().clusterId().value(), List.of(), List.of(), node.wallMillis(), seen,
-                recordsOf(machine), node.rules()), settings(config));
+                recordsOf(machine), node.rules());
+        core = new Summaries(peer, new Membership(self, settings(config)));
         node.site().world().happened(new WorldEvent.CmandStarted(machine.id(), incarnation));
         process.whenEnded(() -> node.site().world().happened(new WorldEvent.CmandEnded(machine.id())));
         process.whenEnded(node.watchdog()::closed);
@@ -216,7 +218,7 @@ public final class Cmand implements GroupMember.Listener {
 
     private void carryOut(MembershipEffect effect) {
         switch (effect) {
-            case MembershipEffect.Multicast(CmanMessage.Info info) when info.round() > MOST_ROUNDS ->
+            case MembershipEffect.WakeAt(_, MembershipEvent.ExchangeOverdue(_, int round)) when round > MOST_ROUNDS ->
                 throw new AssertionError("the exchanges of " + node.machine() + " do not come to rest");
             case MembershipEffect.Multicast(CmanMessage.Leaving goodbye) -> {
                 node.site().world().happened(new WorldEvent.SaidGoodbye(node.machine().id()));

@@ -72,6 +72,17 @@ public record Agreement(Admission admission, Survivors survivors, Tally tally, L
                 && history.all().anyMatch(one -> one.votes().isLent());
     }
 
+    /**
+     * Whether a cluster.conf with the same settings and a higher version would lead to the same. It would not if it
+     * restored votes that an order or a leave has changed, or if a node waits to be admitted or fenced.
+     */
+    public boolean outlastsUpdate() {
+        var configured = NextVotes.configured(new Partition(nodes()));
+        return admission.refused().isEmpty() && victims.isEmpty() && record.map(VotingRecord::votes)
+                .filter(votes -> votes.nodes().equals(configured.nodes()) && votes.disk() == configured.disk()
+                        && votes.spare() == configured.spare()).isPresent();
+    }
+
     /** The keepers of rgmanager's stored values; empty while a member is too old to store any. */
     public Optional<Keepers> keepers() {
         return NextNotes.areStoredBy(nodes()) ? Optional.of(record.map(one -> one.notes().keepers())

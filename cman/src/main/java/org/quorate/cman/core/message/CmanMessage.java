@@ -3,6 +3,7 @@ package org.quorate.cman.core.message;
 import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.wire.peer.Digest;
 
 /** A message between cmands. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
 public sealed interface CmanMessage {
@@ -17,7 +18,22 @@ public sealed interface CmanMessage {
         public Info {
             complaints = complaints == null ? List.of() : List.copyOf(complaints);
         }
+
+        /** Whether its sender has said the other one later. */
+        public boolean isOlderThan(Info other) {
+            return view.number() < other.view.number() || view.equals(other.view) && round < other.round;
+        }
     }
+
+    /**
+     * An {@link Info} without the parts that its receivers probably hold.
+     *
+     * @param shared the digest of its {@link SharedState}
+     */
+    record Summary(Info rest, Digest shared) implements CmanMessage {}
+
+    /** The sender uses this version of cluster.conf from now on. */
+    record UsesVersion(int version) implements CmanMessage {}
 
     /** Asks a member for its {@link Info} of this round, which did not come. */
     record AskInfo(ViewId view, int round) implements CmanMessage {}

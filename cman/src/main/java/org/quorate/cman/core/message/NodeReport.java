@@ -78,6 +78,11 @@ public record NodeReport(
         standings = standings == null ? List.of() : List.copyOf(standings);
     }
 
+    /** Whether its release understands {@link CmanMessage.Summary} and {@link CmanMessage.UsesVersion}. */
+    public boolean readsSummaries() {
+        return rules > FIRST_WITH_RECORDS;
+    }
+
     public Start start() {
         return new Start(id, name, incarnation);
     }

@@ -78,6 +78,12 @@ public record Settings(
                 WatchdogConfig.of(config), WatchdogConfig.isReliedOn(config));
     }
 
+    /** The same as those of another version of cluster.conf. */
+    public Settings withVersion(int newVersion) {
+        return new Settings(newVersion, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll,
+                exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog);
+    }
+
     /** The same with other votes, as options of {@code cman_tool join} give them. */
     public Settings withVotes(int newVotes, int newExpectedVotes, boolean newTwoNode) {
         return new Settings(version, nodes, newVotes, newExpectedVotes, newTwoNode, cleanStart, shutdownTimeout,

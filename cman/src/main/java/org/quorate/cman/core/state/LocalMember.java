@@ -3,6 +3,7 @@ package org.quorate.cman.core.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanEvent;
@@ -177,13 +178,9 @@ public final class LocalMember {
         return List.of(new MarkState(marked));
     }
 
-    /** Takes over a configuration that is newer, or has taken the place of another of its version. */
-    public List<MembershipEffect> configure(Settings read, boolean replaced) {
-        if (read.version() < settings.version() || read.version() == settings.version() && !replaced) {
-            return List.of();
-        }
+    /** Takes over another configuration. The caller sees to it that the other members hear of that. */
+    public List<MembershipEffect> configure(Settings read) {
         settings = read;
-        hasNews();
         var effects = new ArrayList<MembershipEffect>();
         effects.add(new TellSubscribers(new CmanEvent.ConfigurationActive(read.version()),
                 "cluster.conf of version " + read.version() + " is in use"));
@@ -192,6 +189,15 @@ public final class LocalMember {
                 .forEach(m -> effects.add(new Warn(m.name() + " is still a member but is no longer in cluster.conf, so"
                         + " fencing it may fail; run 'cman_tool leave remove' there")));
         return effects;
+    }
+
+    /** Takes note of the versions of cluster.conf that peers have announced between two exchanges. */
+    public void noteVersions(SortedMap<Peer, Integer> versions) {
+        var members = epoch.members().stream().map(one -> new Member(one.id(), one.name(), one.incarnation(),
+                one.votes(), Math.max(one.configVersion(), versions.getOrDefault(lastHeard(one.name()).peer(), 0)),
+                one.groups(), one.addresses(), one.joinedAtMillis())).toList();
+        epoch = new Epoch(epoch.number(), members, epoch.quorate(), epoch.quorum(), epoch.votes(), epoch.joined(),
+                epoch.left(), epoch.victims(), epoch.met(), epoch.takeover());
     }
 
     /** Takes note of a goodbye between two exchanges. */

@@ -55,6 +55,9 @@ public sealed interface MembershipEvent {
     /** A member may not have stored the record of this ticket. */
     record StoreOverdue(long ticket) implements MembershipEvent {}
 
+    /** News that was not urgent may have waited long enough. */
+    record NewsDue() implements MembershipEvent {}
+
     /** This node may still not be admitted. */
     record AdmissionOverdue() implements MembershipEvent {}
 
