@@ -17,7 +17,9 @@ final class GroupWire {
             .with(9, GroupMessage.Maintained.class)
             .with(10, GroupMessage.SetAttribute.class)
             .with(11, GroupMessage.AttributesStored.class)
-            .with(12, GroupMessage.ForceAttributes.class);
+            .with(12, GroupMessage.ForceAttributes.class)
+            .with(13, GroupMessage.Summary.class)
+            .with(14, GroupMessage.Supplement.class);
 
     private GroupWire() {}
 }

@@ -3,8 +3,6 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportCollection;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.replication.Replication;
@@ -23,22 +21,16 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.Notices;
 import org.quorate.rgmanager.core.state.PeerCalls;
-import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.time.Moment;
 
 /**
  * The synchronisation of the managers' service records in a new epoch: each reports what it knows, and when all reports
  * are there all conclude the same from them.
  */
 public final class EpochSync {
-    /** The time that a manager gets in each epoch, however long it was silent before. */
-    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(5);
-
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final Workers workers;
@@ -51,20 +43,19 @@ public final class EpochSync {
     private final Notices notices;
     private final Replication replication;
     private final HandsOffNode handsOff;
+    private final ReportDeadline deadline;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
     private final SortedMap<Integer, Long> known = new TreeMap<>();
     /** The reports of the current epoch; empty until this manager has sent its own. */
-    private Optional<ReportExchange> exchange = Optional.empty();
+    private Optional<ReportCollection> exchange = Optional.empty();
     /** Whether this manager has reached no agreement since its start, or since it last forgot its records. */
     private boolean fresh = true;
     /** Whether this manager has ever agreed with another one outside a takeover; never reset. */
     private boolean met;
-    /** Since when each manager owes a report. It outlasts epochs: a node that keeps rebooting makes many. */
-    private final SortedMap<Integer, Moment> awaitedSince = new TreeMap<>();
-    /** The highest version of cluster.conf among the members of the last epoch. */
-    private int configVersion;
+    /** Whether it may send summaries at all. */
+    private boolean summarizes = true;
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
@@ -73,6 +64,7 @@ public final class EpochSync {
         this.replication = replication;
         this.maintenance = maintenance;
         notices = new Notices(context);
+        deadline = new ReportDeadline(context);
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
@@ -81,6 +73,10 @@ public final class EpochSync {
         this.reconciler = reconciler;
         this.orders = orders;
         this.events = events;
+    }
+
+    void reportWhole() {
+        summarizes = false;
     }
 
     /** This still runs here, though this manager has told nobody yet. */
@@ -94,46 +90,25 @@ public final class EpochSync {
             lifecycle.enter(Phase.MEMBER);
         }
         if (lifecycle.is(Phase.MEMBER) || lifecycle.is(Phase.LEAVING)) {
-            exchange = Optional.of(new ReportExchange(context.members().managers()));
             adopted.addAll(handsOff.unlocked());
-            context.tell(new GroupMessage.Report(fresh, known, context.records().all(), List.copyOf(adopted),
-                    workers.busy(), context.records().locked(), context.records().lockings(), context.wallSeconds(),
+            var attributes = replication.attributes().storage().report();
+            var reports = new ReportCollection(context.self(), context.members().managers(), new GroupMessage.Report(
+                    fresh, known, context.records().all(), List.copyOf(adopted), workers.busy(),
+                    context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.RECONCILES,
-                    context.configuration().maintained().contains(context.self()),
-                    replication.attributes().storage().report()));
-            context.members().managers().keySet().forEach(node -> awaitedSince.putIfAbsent(node, context.now()));
-            var left = PeerCalls.SILENCE.minus(awaitedSince.values().stream().min(Comparator.naturalOrder())
-                    .orElse(context.now()).until(context.now()));
-            context.wake(left.compareTo(SHORTEST_WAIT) > 0 ? left : SHORTEST_WAIT,
-                    new ServicesEvent.ReportsLate(context.members().epoch(), 0));
+                    context.configuration().maintained().contains(context.self()), attributes));
+            exchange = Optional.of(reports);
+            // cmand names no keepers while a node has release 0.3.0, whose manager would warn of each summary.
+            context.tell(summarizes && !attributes.keepers().isEmpty() ? reports.summary() : reports.report());
+            deadline.begin(reports);
         }
     }
 
-    /**
-     * The managers may have waited too long for one that says nothing: nobody takes over what a failed node ran before
-     * all have spoken. One of those that have asks for the end of its node; should that one hang too, the next does.
-     */
+    /** The managers may have waited too long for one that says nothing. */
     void late(long epoch, int round) {
-        if (!hears(epoch) || exchange.orElseThrow().isComplete()) {
-            return;
+        if (hears(epoch) && !exchange.orElseThrow().isComplete()) {
+            deadline.late(exchange.orElseThrow(), round);
         }
-        var spoken = exchange.orElseThrow().heard();
-        var missing = exchange.orElseThrow().missing();
-        boolean mine = !spoken.isEmpty() && spoken.get(round % spoken.size()) == context.self();
-        for (int node : missing) {
-            var silence = awaitedSince.getOrDefault(node, context.now()).until(context.now());
-            if (silence.compareTo(PeerCalls.SILENCE) < 0) {
-                continue;
-            }
-            String line = "rgmanager on " + context.nameOf(node) + " has not reported its services for "
-                    + silence.toSeconds() + " s";
-            if (mine) {
-                context.put(new ServicesEffect.KillNode(context.nameOf(node), line));
-            } else {
-                context.say(Weight.WARNING, line);
-            }
-        }
-        context.wake(PeerCalls.SILENCE, new ServicesEvent.ReportsLate(epoch, round + 1));
     }
 
     /** Another epoch is in force: nothing that was said before counts. */
@@ -147,13 +122,7 @@ public final class EpochSync {
                 && victims.stream().anyMatch(context.members().managers()::containsKey)) {
             discardRecords();
         }
-        int version = epoch.members().stream().mapToInt(Member::configVersion).max().orElse(0);
-        if (version > configVersion) {
-            // Each update begins the exchange anew, so a slow manager has had no chance to be heard.
-            awaitedSince.clear();
-        }
-        configVersion = version;
-        awaitedSince.keySet().removeIf(node -> !epoch.quorate() || !context.members().managers().containsKey(node));
+        deadline.install(epoch);
         context.agreed(false);
         exchange = Optional.empty();
     }
@@ -176,15 +145,15 @@ public final class EpochSync {
     }
 
     /** A manager reports. An epoch has one agreement: a second would undo what was written after the first. */
-    void reported(int from, GroupMessage.Report report) {
+    void reported(int from, GroupMessage.Reporting message) {
         var running = exchange.orElseThrow();
         if (running.isComplete()) {
             return;
         }
-        running.hear(from, report);
-        awaitedSince.remove(from);
+        running.hear(from, message).forEach(context::tell);
+        deadline.follow(running);
         if (running.isComplete()) {
-            agree(running);
+            agree(running.reports());
         }
     }
 

@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
  * services. Each manager probes the one with the next node id, and those whose answer it awaits.
  *
  * <p>A manager that is behind with its events answers late, but does not hang. Any message from it counts as an answer,
- * and it sends one with each look as long as it works off the messages of others.
+ * and it sends one with each round of probes as long as it works off the messages of others.
  */
 final class ManagerWatch {
     /** The time between two looks. */
@@ -27,8 +27,10 @@ final class ManagerWatch {
     private final SortedMap<Integer, Probe> probes = new TreeMap<>();
     /** The epoch of the last look. In a new one, {@link EpochSync} has heard from every manager. */
     private long epoch;
-    /** Whether any message of the group has been handled since the last look. */
+    /** Whether any message of the group has been handled since the last probes. */
     private boolean progressed;
+    /** The number of looks so far. */
+    private long looks;
 
     private static final class Probe {
         /** The id of its latest call. */
@@ -50,8 +52,12 @@ final class ManagerWatch {
             epoch = context.members().epoch();
             probes.clear();
         }
+        probes.forEach(this::judge);
+        // Each probe is delivered to all managers, so three in the time of a silence are enough.
+        if (++looks % longestSilence().dividedBy(INTERVAL.multipliedBy(3)) != 0) {
+            return;
+        }
         if (context.agreed()) {
-            probes.forEach(this::judge);
             for (int node : watched()) {
                 if (progressed || !probes.containsKey(node)) {
                     probe(node);
@@ -70,6 +76,10 @@ final class ManagerWatch {
     /** A call of this manager has been delivered to the group. */
     void delivered(long id) {
         probes.values().forEach(probe -> probe.delivered |= probe.id == id);
+    }
+
+    private Duration longestSilence() {
+        return PeerCalls.silence(context.configuration().tokenTimeout());
     }
 
     private SortedSet<Integer> watched() {
@@ -95,7 +105,7 @@ final class ManagerWatch {
         var silence = INTERVAL.multipliedBy(++probe.missed);
         // A node that is gone as a whole is cmand's to remove, after the token timeout.
         var limit = context.configuration().tokenTimeout().plus(INTERVAL);
-        if (silence.compareTo(PeerCalls.SILENCE) >= 0 && silence.compareTo(limit) > 0) {
+        if (silence.compareTo(longestSilence()) >= 0 && silence.compareTo(limit) > 0) {
             context.put(new ServicesEffect.KillNode(context.nameOf(node), "rgmanager on " + context.nameOf(node)
                     + " has not answered for " + silence.toSeconds() + " s, so nobody looks after its services"));
         }

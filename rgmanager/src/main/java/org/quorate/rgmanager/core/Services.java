@@ -103,6 +103,12 @@ public final class Services {
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
     }
 
+    /** Makes this manager send whole reports, for a rehearsal that replaces them and has no network to spare. */
+    public Services reportingWhole() {
+        agreement.reportWhole();
+        return this;
+    }
+
     /** Takes what happened, and gives what is to be done. */
     public List<ServicesEffect> on(ServicesEvent event, Moment now) {
         context.at(now);
@@ -246,7 +252,7 @@ public final class Services {
         }
         settling.heard(message);
         switch (message) {
-            case GroupMessage.Report report -> agreement.reported(from, report);
+            case GroupMessage.Reporting report -> agreement.reported(from, report);
             case GroupMessage.Write write -> {
                 records.written(from, write);
                 reconfiguration.written(write.record().name());

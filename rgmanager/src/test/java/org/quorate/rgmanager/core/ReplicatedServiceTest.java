@@ -361,7 +361,8 @@ class ReplicatedServiceTest {
         cluster.pass(20);
         assertThat(databases.running()).containsExactly(1, 2, 3);
         assertThat(databases.promoted()).hasSize(1);
-        assertThat(callsOn(1)).startsWith("demote", "stop");
+        // A node that reads the update late is first notified of another one's stop.
+        assertThat(callsOn(1)).filteredOn(call -> !call.endsWith(" stop")).startsWith("demote", "stop");
         assertThat(databases.variables.get("n3 start")).containsEntry("OCF_RESKEY_name", "other");
 
         cluster.update("");

@@ -14,9 +14,31 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.wire.internal.TypedDecision;
+import org.quorate.wire.peer.Digest;
 
 /** An ordered message between rgmanagers, delivered within one epoch. */
 public sealed interface GroupMessage {
+    /** A message of the {@link ReportCollection} with which an epoch begins. */
+    sealed interface Reporting extends GroupMessage {}
+
+    /**
+     * A report without the parts that the other managers probably have too.
+     *
+     * @param parts the digest of each {@link ReportPart}, in their order
+     */
+    record Summary(Report rest, List<Digest> parts) implements Reporting {
+        public Summary {
+            parts = List.copyOf(parts);
+        }
+
+        Digest digest(ReportPart part) {
+            return parts.get(part.ordinal());
+        }
+    }
+
+    /** A part that some manager lacks, as a report that has nothing else. */
+    record Supplement(Digest digest, Report content) implements Reporting {}
+
     /**
      * What a manager knows when an epoch begins.
      *
@@ -37,7 +59,7 @@ public sealed interface GroupMessage {
     record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
-            boolean maintained, AttributeReport attributes) implements GroupMessage {
+            boolean maintained, AttributeReport attributes) implements Reporting {
         /** The rules of a manager that has a reconciler, and keeps orders. */
         public static final int RECONCILES = 3;
 

@@ -38,6 +38,8 @@ public final class ManagerMembers {
     private Epoch epoch = Epoch.NONE;
     /** The managers of {@link #epoch}, with the number of their joining; immutable. */
     private SortedMap<Integer, Long> managers = Collections.emptySortedMap();
+    /** As {@link #steward()}, which is asked for each service; follows {@link #managers} and who is left out. */
+    private int steward;
 
     /** Before any epoch. */
     public ManagerMembers(int self) {
@@ -54,6 +56,7 @@ public final class ManagerMembers {
         exiting.removeIf(node -> !joined.containsKey(node) || !joined.get(node).equals(managers.get(node)));
         managers = Collections.unmodifiableSortedMap(joined);
         settled.clear();
+        chooseSteward();
     }
 
     /** A victim is none any more. */
@@ -66,6 +69,7 @@ public final class ManagerMembers {
     /** A member's manager ends. */
     public void exits(int node) {
         exiting.add(node);
+        chooseSteward();
     }
 
     /** These members are in maintenance, and no others. */
@@ -163,6 +167,7 @@ public final class ManagerMembers {
     /** These managers are of release 0.3.0, and no others. */
     public void former(List<Integer> nodes) {
         former = nodes;
+        chooseSteward();
     }
 
     public List<Integer> former() {
@@ -171,7 +176,11 @@ public final class ManagerMembers {
 
     /** The manager that does what falls to no other: the first that joined and is not of release 0.3.0; 0 for none. */
     public int steward() {
-        return managers.keySet().stream().filter(node -> !former.contains(node) && !exiting.contains(node))
+        return steward;
+    }
+
+    private void chooseSteward() {
+        steward = managers.keySet().stream().filter(node -> !former.contains(node) && !exiting.contains(node))
                 .min(Comparator.comparing(managers::get)).orElse(0);
     }
 

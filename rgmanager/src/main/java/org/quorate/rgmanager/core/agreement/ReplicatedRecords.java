@@ -150,11 +150,11 @@ public final class ReplicatedRecords {
         lockings++;
     }
 
-    /** Begins again with what these managers report. */
-    void learn(Collection<GroupMessage.Report> reports) {
+    /** Begins again with what these managers report. Equal tables of records need to be given only once. */
+    void learn(Collection<List<VersionedRecord>> tables, Collection<GroupMessage.Report> reports) {
         forget();
+        tables.forEach(table -> table.forEach(this::merge));
         for (var report : reports) {
-            report.records().forEach(this::merge);
             if (report.lockings() > lockings) {
                 locked = report.locked();
                 lockings = report.lockings();

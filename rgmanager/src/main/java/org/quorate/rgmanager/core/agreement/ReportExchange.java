@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.quorate.api.rgmanager.ServiceName;
@@ -22,45 +23,30 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 
-/** The reports of one epoch, and what all members conclude from them once all are there. */
+/** The reports of one epoch, and what all members conclude from them. */
 public final class ReportExchange {
     /** Something that was put right: what a service is now, and why. */
     public record Conclusion(ServiceName service, String what, String why) {}
 
     /** The join number of each manager of the epoch, by node id; never changes. */
     private final SortedMap<Integer, Long> managers;
-    /** The reports received; only from {@link #managers}. */
-    private final SortedMap<Integer, Report> reports = new TreeMap<>();
+    /** The report of each of the {@link #managers}. */
+    private final SortedMap<Integer, Report> reports;
 
-    /**
-     * An exchange of which nothing was heard.
-     *
-     * @param managers node ids of the members whose managers take part, with the number of their joining
-     */
-    public ReportExchange(SortedMap<Integer, Long> managers) {
-        this.managers = new TreeMap<>(managers);
+    ReportExchange(SortedMap<Integer, Long> managers, SortedMap<Integer, Report> reports) {
+        this.managers = managers;
+        this.reports = reports;
     }
 
-    /** Hears a report. */
-    public void hear(int from, Report report) {
-        if (managers.containsKey(from)) {
-            reports.put(from, report);
-        }
-    }
-
-    /** Whether all have been heard. */
-    public boolean isComplete() {
-        return reports.keySet().equals(managers.keySet());
-    }
-
-    /** Whose report is there. */
-    public List<Integer> heard() {
-        return List.copyOf(reports.keySet());
-    }
-
-    /** Whose report is awaited. */
-    public List<Integer> missing() {
-        return managers.keySet().stream().filter(m -> !reports.containsKey(m)).toList();
+    /** Each different content of one part of the reports, by the first manager that has it. */
+    private <T> SortedMap<Integer, T> kinds(Function<Report, T> part) {
+        var kinds = new TreeMap<Integer, T>();
+        reports.forEach((node, report) -> {
+            if (!kinds.containsValue(part.apply(report))) {
+                kinds.put(node, part.apply(report));
+            }
+        });
+        return kinds;
     }
 
     /** Who takes part, with the number of their joining. */
@@ -71,7 +57,8 @@ public final class ReportExchange {
     /** The managers of before, as any of these members knew them, with the number of their joining. */
     public SortedMap<Integer, Long> before() {
         var before = new TreeMap<Integer, Long>();
-        reports.values().forEach(r -> r.known().forEach((node, joining) -> before.merge(node, joining, Math::max)));
+        kinds(Report::known).values()
+                .forEach(known -> known.forEach((node, joining) -> before.merge(node, joining, Math::max)));
         return before;
     }
 
@@ -122,7 +109,7 @@ public final class ReportExchange {
      */
     public List<Conclusion> conclude(ReplicatedRecords records, IntPredicate isOff, IntPredicate isReserving,
             boolean decided) {
-        records.learn(reports.values());
+        records.learn(kinds(Report::records).values(), reports.values());
         long wallSeconds = wallSeconds();
         var lines = new ArrayList<Conclusion>();
         reports.forEach((node, report) -> {
@@ -156,12 +143,16 @@ public final class ReportExchange {
     public SortedMap<ServiceName, Integer> historians() {
         var historians = new TreeMap<ServiceName, Integer>();
         var known = new TreeMap<ServiceName, SortedMap<Integer, Long>>();
-        reports.forEach((node, report) -> report.decided().forEach(one ->
+        var kinds = kinds(Report::decided);
+        if (kinds.size() == 1) {
+            return historians;
+        }
+        kinds.forEach((node, decided) -> decided.forEach(one ->
                 known.computeIfAbsent(one.service(), _ -> new TreeMap<>()).put(node, one.number())));
         numbers().forEach((service, last) -> {
-            var knowing = managers.keySet().stream().filter(m -> last.equals(known.get(service).getOrDefault(m, 0L)))
+            var knowing = kinds.keySet().stream().filter(m -> last.equals(known.get(service).getOrDefault(m, 0L)))
                     .toList();
-            if (knowing.size() < managers.size()) {
+            if (knowing.size() < kinds.size()) {
                 historians.put(service, knowing.getFirst());
             }
         });
@@ -171,7 +162,8 @@ public final class ReportExchange {
     /** How many decisions about each service were taken, as far as anybody knows. */
     public SortedMap<ServiceName, Long> numbers() {
         var numbers = new TreeMap<ServiceName, Long>();
-        reports.values().forEach(r -> r.decided().forEach(d -> numbers.merge(d.service(), d.number(), Math::max)));
+        kinds(Report::decided).values()
+                .forEach(decided -> decided.forEach(one -> numbers.merge(one.service(), one.number(), Math::max)));
         return numbers;
     }
 

@@ -2,6 +2,8 @@ package org.quorate.rgmanager.core.policy;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.Score;
 
@@ -16,6 +18,9 @@ import org.quorate.rgmanager.core.domain.Score;
  * @param why      of the score, or what is in the way; to be read behind the node's name
  */
 public record Suitability(int node, String name, Presence presence, Score score, boolean room, String why) {
+    /** So many nodes with the same verdict are each named. */
+    private static final int NAMED = 5;
+
     /** How one node suits a service. */
     public static Suitability of(ServiceName service, int node, ClusterState cluster) {
         var presence = cluster.presence(node);
@@ -37,9 +42,22 @@ public record Suitability(int node, String name, Presence presence, Score score,
         return nodes.stream().map(n -> of(service, n, cluster)).toList();
     }
 
+    /** The words of each node. Many nodes with the same verdict are counted, since every member logs this line. */
+    public static String words(List<Suitability> nodes) {
+        var alike = nodes.stream().collect(Collectors.groupingBy(Suitability::verdict));
+        return nodes.stream().flatMap(node -> {
+            var same = alike.get(node.verdict());
+            return same.size() <= NAMED ? Stream.of(node.words()) : Stream.of(node).filter(same.getFirst()::equals)
+                    .map(first -> first.name + " and " + (same.size() - 1) + " more " + first.verdict());
+        }).collect(Collectors.joining(", "));
+    }
+
     /** Such as {@code node2 best (no failover domain)}. */
     public String words() {
-        return name + " " + (room || score == Score.ILLEGAL ? score.name().toLowerCase(Locale.ROOT) : "taken")
-                + " (" + why + ")";
+        return name + " " + verdict();
+    }
+
+    private String verdict() {
+        return (room || score == Score.ILLEGAL ? score.name().toLowerCase(Locale.ROOT) : "taken") + " (" + why + ")";
     }
 }

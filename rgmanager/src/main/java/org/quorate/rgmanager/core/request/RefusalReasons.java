@@ -93,8 +93,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     /** How all nodes suit it now, and what is in the way where. */
     public String scores() {
-        return Suitability.ofAll(service, List.copyOf(cluster.configuration().nodes().keySet()), cluster).stream()
-                .map(Suitability::words).collect(Collectors.joining(", "));
+        return Suitability.words(
+                Suitability.ofAll(service, List.copyOf(cluster.configuration().nodes().keySet()), cluster));
     }
 
     /** Why a request that was decided about elsewhere came out so, as far as it can still be seen; else empty. */

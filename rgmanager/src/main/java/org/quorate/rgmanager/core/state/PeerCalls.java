@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.state;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,9 +25,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
  * before does not do it again. It ends when the one asked is gone.
  */
 public final class PeerCalls {
-    /** Managers answer each other in milliseconds. One that is silent for this long hangs, and its node is fenced. */
-    public static final Duration SILENCE = Duration.ofSeconds(15);
-
+    private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(15);
     /** Answers that are kept for those who ask again. */
     private static final int REMEMBERED = 512;
     /** No cluster.conf has it: every manager of every version says so at once. */
@@ -49,6 +48,14 @@ public final class PeerCalls {
 
     public PeerCalls(CoreContext context) {
         this.context = context;
+    }
+
+    /**
+     * Managers answer each other in milliseconds. One that is silent for this long hangs, and its node is fenced. A
+     * long token timeout says that the nodes or the network can be slow.
+     */
+    public static Duration silence(Duration token) {
+        return Collections.max(List.of(SHORTEST_SILENCE, token.plus(token.dividedBy(2))));
     }
 
     /**

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.agreement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,10 +22,8 @@ class ReportExchangeTest {
           123        | 123        | 2      | ''        | nobody has joined
         """)
     void eachMemberMeetsANewcomerOnce(String first, String others, int member, String newcomers, String because) {
-        var exchange = new ReportExchange(managers("123"));
-        exchange.hear(1, report(first));
-        List.of(2, 3).forEach(node -> exchange.hear(node, report(others)));
-
+        var exchange = new ReportExchange(managers("123"),
+                new TreeMap<>(Map.of(1, report(first), 2, report(others), 3, report(others))));
         assertThat(exchange.newcomers(member)).as(because).containsExactlyElementsOf(managers(newcomers).keySet());
     }
 
