@@ -63,8 +63,6 @@ final class FencedLoop implements Closeable {
     private final DomainMark mark;
     private final FenceMemory memory;
     private GroupClient<FenceMessage> cman;
-    /** Whether this node is in the fence domain, or about to be; set by the loop's thread alone. */
-    private volatile boolean inDomain;
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
 
@@ -136,9 +134,7 @@ final class FencedLoop implements Closeable {
             config.set(read);
             nodes.learn(read);
             Logs.use(read.logging().of("fenced"));
-            if (inDomain) {
-                checks.begin();
-            }
+            checks.configured();
             loop.tell(new FenceEvent.PolicyRead(options.policy(read)));
         } catch (IOException unreadable) {
             LOG.error("keeping the previous configuration: {}", unreadable.getMessage());
@@ -187,13 +183,11 @@ final class FencedLoop implements Closeable {
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
             case JoinGroup() -> {
                 mark.set();
-                inDomain = true;
                 checks.begin();
                 cman.join();
             }
             case LeaveGroup() -> {
                 mark.remove();
-                inDomain = false;
                 checks.close();
                 cman.leave();
             }

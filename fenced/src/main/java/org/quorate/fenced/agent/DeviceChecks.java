@@ -3,9 +3,9 @@ package org.quorate.fenced.agent;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,15 +35,17 @@ import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
 import org.quorate.fencing.TestReport;
+import org.quorate.time.Clock;
+import org.quorate.time.Moment;
 import org.quorate.wire.internal.DeviceAnswer;
 import org.quorate.wire.internal.MemberProbes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routine tests of whether this node could fence the others: when it enters the fence domain, after each change of
- * cluster.conf, when a node joins, and every hour; sooner after a failure, or on request. Devices are asked one after
- * the other, as many allow one login only.
+ * Routine tests of whether this node could fence the others: when it enters the fence domain, after a change of a
+ * node's methods, when a node joins, and every hour; sooner after a failure, or on request. {@link TestPlan} says which
+ * nodes. Devices are asked one after the other, as many allow one login only.
  */
 public final class DeviceChecks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceChecks.class);
@@ -70,15 +72,14 @@ public final class DeviceChecks implements Closeable {
     private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
     /** For each node, the devices that failed its latest check. */
     private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
-    /** For each node, the wall-clock time of its latest check with the configuration in force. */
-    private final Map<String, Long> tested = new ConcurrentHashMap<>();
     /** The round that somebody waits for. It ends with the reason why it was not made, or with an empty text. */
     private final AtomicReference<CompletableFuture<String>> awaited =
             new AtomicReference<>(CompletableFuture.completedFuture(""));
     /** Whether the current epoch has victims, for whom the devices are needed. */
     private volatile boolean needed;
-    /** The nodes that the next round checks; each stays until its check is complete. */
-    private final Set<String> owed = ConcurrentHashMap.newKeySet();
+    private final TestPlan plan;
+    /** When the next hourly round is due. Other rounds do not put it off. */
+    private volatile Moment routine = Moment.START;
     /** What the latest round found wrong in cluster.conf. */
     private volatile List<String> faults = List.of();
     /** The members of the current epoch that their devices should call "on". */
@@ -100,13 +101,24 @@ public final class DeviceChecks implements Closeable {
         this.self = self;
         this.then = then;
         this.notes = notes;
+        plan = new TestPlan(self);
+        plan.use(config.get());
     }
 
-    /** Begins a round over all nodes soon, and others after it. */
+    /** Begins a first round soon, and others after it. */
     public void begin() {
-        tested.clear();
-        oweAll();
+        plan.forget();
+        routine = Clock.MONOTONIC.now().plus(EVERY);
         beginSoon();
+    }
+
+    /** Follows an update of cluster.conf: the devices that it changes are tested soon, and those that have failed. */
+    public void configured() {
+        plan.use(config.get());
+        if (running.get() != null) {
+            demandFailed();
+            beginSoon();
+        }
     }
 
     /** Begins a round over all nodes at once. The result says why it was not made; it is empty if it was. */
@@ -114,7 +126,7 @@ public final class DeviceChecks implements Closeable {
         if (needed || running.get() == null) {
             return CompletableFuture.completedFuture(needed ? GIVES_WAY : NOT_IN_DOMAIN);
         }
-        oweAll();
+        plan.demand(config.get().nodeNames());
         var round = awaited.updateAndGet(last -> last.isDone() ? new CompletableFuture<>() : last);
         begin(Duration.ZERO);
         return round;
@@ -133,26 +145,24 @@ public final class DeviceChecks implements Closeable {
             keepFailures(node.name(), answers.stream().filter(one -> complete || one.state() != State.OFF).toList(),
                     complete, members.contains(new NodeName(node.name())));
         }
-        if (wasWell && !failed().isEmpty() && owed.isEmpty() && !needed) {
-            oweAll();
+        if (wasWell && !failed().isEmpty() && plan.isEmpty() && !needed) {
+            demandFailed();
             begin(FIRST_RETRY);
         }
     }
 
     /** As {@link MemberProbes#fenceTestedMillis}. */
     public long testedMillis() {
-        return config.get().nodes().stream()
-                .filter(node -> node.id() != self && node.methods().stream().anyMatch(FenceMethod::isAutomatic))
-                .mapToLong(node -> tested.getOrDefault(node.name(), 0L)).min().orElse(MemberProbes.NO_DEVICES);
+        return plan.testedMillis();
     }
 
-    private void oweAll() {
-        config.get().nodes().stream().filter(node -> node.id() != self).map(NodeConfig::name).forEach(owed::add);
+    private void demandFailed() {
+        plan.demand(failed().stream().map(FenceReply.FailedCheck::node).toList());
     }
 
     private void beginSoon() {
         postponed = false;
-        begin(APART.multipliedBy(Math.min(self, 64)));
+        begin(APART.multipliedBy(plan.place()));
     }
 
     /** Ends a round at once, since a device is needed; the next one comes in its time. */
@@ -171,9 +181,10 @@ public final class DeviceChecks implements Closeable {
                 .filter(member -> member.id().number() != self && !members.contains(member.name())).toList();
         members = unfenced.stream().map(Member::name).toList();
         needed = !epoch.victims().isEmpty();
-        joined.forEach(member -> owed.add(member.name().name()));
+        joined.forEach(member -> plan.joined(member.name().name()));
+        postponed |= plan.follow(epoch.groupMembers(DomainView.GROUP));
         postponed |= !joined.isEmpty();
-        if (postponed && !owed.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
+        if (postponed && !plan.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
             beginSoon();
         }
     }
@@ -197,15 +208,22 @@ public final class DeviceChecks implements Closeable {
         try {
             var pause = later;
             var retry = FIRST_RETRY;
-            for (boolean all = later.equals(EVERY); true; all = true) {
+            boolean again = later.equals(EVERY);
+            while (true) {
                 Thread.sleep(pause);
-                if (all) {
-                    oweAll();
+                if (again) {
+                    demandFailed();
+                }
+                if (!Clock.MONOTONIC.now().isBefore(routine)) {
+                    routine = Clock.MONOTONIC.now().plus(EVERY);
+                    plan.routine();
                 }
                 round();
                 boolean well = failed().isEmpty();
-                pause = well || retry.compareTo(EVERY) > 0 ? EVERY : retry;
-                retry = well ? FIRST_RETRY : pause.multipliedBy(2);
+                var untilRoutine = Clock.MONOTONIC.now().until(routine);
+                pause = well || retry.compareTo(untilRoutine) > 0 ? untilRoutine : retry;
+                retry = well ? FIRST_RETRY : Collections.min(List.of(retry.multipliedBy(2), EVERY));
+                again = true;
             }
         } catch (InterruptedException replaced) {
             Thread.currentThread().interrupt();
@@ -214,17 +232,12 @@ public final class DeviceChecks implements Closeable {
 
     private void round() throws InterruptedException {
         var cluster = config.get();
-        var others = ReservationKey.complete(cluster).stream().filter(node -> node.id() != self).toList();
-        var names = others.stream().map(NodeConfig::name).toList();
-        owed.retainAll(names);
-        failed.keySet().retainAll(cluster.nodeNames());
+        var names = cluster.nodeNames();
+        failed.keySet().retainAll(names);
         cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
-        for (var node : others) {
-            if (owed.contains(node.name())) {
-                check(node);
-                tested.put(node.name(), System.currentTimeMillis());
-                owed.remove(node.name());
-            }
+        for (var next = plan.next(); next.isPresent(); next = plan.next()) {
+            check(next.get());
+            plan.done(next.get(), System.currentTimeMillis());
         }
         for (var node : ReservationKey.complete(cluster)) {
             if (node.id() == self && !failed.getOrDefault(node.name(), List.of()).isEmpty()) {
@@ -238,7 +251,7 @@ public final class DeviceChecks implements Closeable {
         if (isNews("cluster.conf", findings.toString())) {
             findings.forEach(this::error);
         }
-        if (owed.isEmpty()) {
+        if (plan.isEmpty()) {
             awaited.get().complete("");
         }
     }
@@ -382,7 +395,7 @@ public final class DeviceChecks implements Closeable {
     public void close() {
         awaited.get().complete(NOT_IN_DOMAIN);
         failed.clear();
-        tested.clear();
+        plan.forget();
         faults = List.of();
         var last = running.getAndSet(null);
         if (last != null) {

@@ -55,15 +55,6 @@ import org.quorate.time.Moment;
 
 /** Decides which victim is cut off, when, by whom and by which method. One thread owns it; nothing in it blocks. */
 public final class FenceDomain {
-    /** How long members are waited for that say nothing in a new epoch: their fenced hangs. */
-    static final Duration SILENCE = Duration.ofSeconds(3);
-
-    /**
-     * The same where the others have no quorum: then the silent ones may be together elsewhere, and cmand, which looks
-     * after its neighbour every half token timeout, is to notice that first.
-     */
-    static final Duration SILENCE_OF_MANY = Duration.ofSeconds(20);
-
     private final Claims claims = new Claims();
     private final FenceHistory history = new FenceHistory();
     private final HeardNodes heardNodes;
@@ -80,6 +71,8 @@ public final class FenceDomain {
     private DomainView view;
     /** When the present epoch began here. */
     private Moment installed = Moment.START;
+    /** The policy of that moment, by which the timers of the epoch were set. */
+    private FencePolicy waits;
     /** The number of this node's latest claim, automatic or manual; only grows. */
     private long lastTurn;
     /** The number of the latest agent run or power query; only grows, so late results are recognised. */
@@ -88,6 +81,7 @@ public final class FenceDomain {
     /** A domain that knows nothing but its configuration yet. */
     public FenceDomain(NodeId self, FencePolicy policy) {
         view = new DomainView(self, policy, Epoch.NONE);
+        waits = policy;
         heardNodes = new HeardNodes(self);
         victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed, heldNodes);
         manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
@@ -149,6 +143,7 @@ public final class FenceDomain {
         heardNodes.install(epoch, todo);
         heldNodes.install(epoch, todo);
         race.install(epoch);
+        history.install(previous, view);
         silentMembers.install(epoch);
         claims.clear();
         manual.install();
@@ -163,17 +158,18 @@ public final class FenceDomain {
         if (view.inDomain()) {
             view.unheard().addAll(epoch.groupMembers(DomainView.GROUP));
             installed = now;
+            waits = view.policy();
             sayPresent(todo);
-            hangDetector.install(now);
-            todo.add(new WakeAt(now.plus(SILENCE)));
-            todo.add(new WakeAt(now.plus(SILENCE_OF_MANY)));
+            hangDetector.install(view.policy(), now);
+            todo.add(new WakeAt(now.plus(waits.silence())));
+            todo.add(new WakeAt(now.plus(waits.silenceOfMany())));
         }
     }
 
     private void sayPresent(List<FenceEffect> todo) {
         var operations = new ArrayList<Operation>(victims.operations());
         operations.addAll(manual.operations());
-        todo.add(new Say(new Present(race.count(), race.revision(), operations, history.all(),
+        todo.add(new Say(new Present(race.count(), race.revision(), operations, history.toTell(),
                 race.slowest().toMillis())));
     }
 
@@ -254,7 +250,7 @@ public final class FenceDomain {
         hearServices(from, present.services(), present.revision(), todo);
         if (from.equals(view.self())) {
             hangDetector.ownWordCame(from).forEach(hanging -> {
-                todo.add(new Silent(view.nameOf(hanging), HangDetector.SILENCE));
+                todo.add(new Silent(view.nameOf(hanging), HangDetector.silence(view.policy())));
                 view.silent().add(hanging);
                 claims.drop(hanging);
             });
@@ -288,7 +284,7 @@ public final class FenceDomain {
     }
 
     private void endSilence(Moment now, List<FenceEffect> todo) {
-        var limit = view.isQuorateWithoutUnheard() ? SILENCE : SILENCE_OF_MANY;
+        var limit = view.isQuorateWithoutUnheard() ? waits.silence() : waits.silenceOfMany();
         if (view.unheard().isEmpty() || now.isBefore(installed.plus(limit))) {
             return;
         }

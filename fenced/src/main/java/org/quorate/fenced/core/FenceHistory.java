@@ -4,13 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
 
 /** The last fencing of each node; members tell it to each other, so that also a new one knows. */
 final class FenceHistory {
+    /** So many members tell it. It grows with the cluster, and is only for display. */
+    private static final int TELLERS = 3;
+
     /** For each node the fencing that covers the most epochs; entries are never removed. */
     private final SortedMap<NodeId, Fenced> last = new TreeMap<>();
+    /** Whether this member tells it in the present epoch. */
+    private boolean tells;
 
     /** Takes over what covers more epochs than what is known. */
     void learn(Fenced fenced) {
@@ -24,7 +31,15 @@ final class FenceHistory {
         return Optional.ofNullable(last.get(node));
     }
 
-    List<Fenced> all() {
-        return List.copyOf(last.values());
+    /** A member tells it unless enough members before it were in the domain in the last epoch too. */
+    void install(Epoch previous, DomainView view) {
+        var before = previous.groupMembers(DomainView.GROUP);
+        tells = view.epoch().groupMembers(DomainView.GROUP).stream()
+                .filter(id -> id.compareTo(view.self()) < 0 && before.contains(id)).count() < TELLERS;
+    }
+
+    /** What this member tells the others in the present epoch. */
+    List<Fenced> toTell() {
+        return tells ? List.copyOf(last.values()) : List.of();
     }
 }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.time.Moment;
 
 /**
@@ -17,22 +18,22 @@ import org.quorate.time.Moment;
  * not read yet what the others said meanwhile.
  */
 final class HangDetector {
-    /** Between two words of a member. */
-    static final Duration EVERY = Duration.ofSeconds(3);
     /** So many of this node's words without one of another member's are a silence. */
     private static final int MOST_MISSED = 4;
-    /** How long that is at least. */
-    static final Duration SILENCE = EVERY.multipliedBy(MOST_MISSED - 1);
-
     /** How many words of this node came back since the last one of each member that has spoken. */
     private final SortedMap<NodeId, Integer> missed = new TreeMap<>();
     /** The earliest moment for this node's next Present message; never moves back. */
     private Moment next = Moment.START;
 
     /** A new epoch: all say that they are there anyway. */
-    void install(Moment now) {
+    void install(FencePolicy policy, Moment now) {
         missed.clear();
-        next = now.plus(EVERY);
+        next = now.plus(policy.silence());
+    }
+
+    /** The least time that those words take. */
+    static Duration silence(FencePolicy policy) {
+        return policy.silence().multipliedBy(MOST_MISSED - 1);
     }
 
     /** Whether this node has to say that it is there. */
@@ -42,7 +43,7 @@ final class HangDetector {
         if (!needed || now.isBefore(next)) {
             return false;
         }
-        next = now.plus(EVERY);
+        next = now.plus(view.policy().silence());
         return true;
     }
 

@@ -34,13 +34,13 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
 
     /** Whether this node is in the fence domain. */
     public boolean inDomain() {
-        return epoch.groupMembers(DomainView.GROUP).contains(self);
+        return epoch.member(self).filter(member -> member.isIn(GROUP)).isPresent();
     }
 
     /** The member of the domain that works the victims off: the lowest that speaks. */
     public Optional<NodeId> master() {
-        return epoch.groupMembers(DomainView.GROUP).stream().filter(id -> !silent.contains(id))
-                .min(NodeId::compareTo);
+        return epoch.members().stream().filter(member -> member.isIn(GROUP) && !silent.contains(member.id()))
+                .map(Member::id).findFirst();
     }
 
     public boolean isMaster() {

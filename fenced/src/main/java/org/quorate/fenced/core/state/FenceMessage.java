@@ -14,7 +14,7 @@ public sealed interface FenceMessage {
      * @param services   how many services run on the sender
      * @param revision   of that number, see {@link Services}
      * @param operations what the sender is cutting off at this moment
-     * @param history    the last fencing of each node, as far as the sender knows
+     * @param history    the last fencing of each node, as far as the sender knows; only the first members send it
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
      */

@@ -2,6 +2,7 @@ package org.quorate.fenced.core.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -42,6 +43,9 @@ public record FencePolicy(
         List<Node> nodes,
         List<Node> former) {
     private static final Duration LEAST_RETRY_DELAY = Duration.ofSeconds(3);
+    private static final Duration LEAST_SILENCE = Duration.ofSeconds(3);
+    private static final Duration LEAST_SILENCE_OF_MANY = Duration.ofSeconds(20);
+    private static final int SILENCE_PERCENT = 30;
     /** Ten heartbeats a token, and twenty looks for silence: two nodes notice a loss that far apart, in percent. */
     private static final int NOTICING_PERCENT = 15;
 
@@ -97,6 +101,19 @@ public record FencePolicy(
                 .forEach(gone::add);
         return new FencePolicy(postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode,
                 lastTwoRace, watchdog, nodes, gone);
+    }
+
+    /** How long a member is waited for that says nothing in a new epoch, and the time between two of its words. */
+    public Duration silence() {
+        return Collections.max(List.of(LEAST_SILENCE, token.multipliedBy(SILENCE_PERCENT).dividedBy(100)));
+    }
+
+    /**
+     * The wait where the others have no quorum. The silent ones may then be together elsewhere, and cmand, which looks
+     * after its neighbour every half token timeout, is to notice that first.
+     */
+    public Duration silenceOfMany() {
+        return Collections.max(List.of(LEAST_SILENCE_OF_MANY, token.multipliedBy(2)));
     }
 
     /** How many methods there are against a node; by its name, as its number may be another's by now. */
