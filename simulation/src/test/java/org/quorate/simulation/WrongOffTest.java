@@ -34,6 +34,8 @@ class WrongOffTest {
         """)
     void aHungNodeIsFencedByTheMethodThatWorks(int level, int from, boolean endsWait, String because) {
         var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(10), site -> {
+            // Beside such a device, one lost heartbeat would do what the hang is to do.
+            site.links().worsen(Duration.ZERO, 0);
             site.world().time().after(Duration.ofSeconds(from), () -> site.fences().deny(ONE, level));
             site.strike(SETTLED, site.node(ONE).machine()::pause);
         });

@@ -27,7 +27,7 @@ import org.quorate.wire.Messages;
 import org.quorate.wire.Protocol;
 
 /** How the messages between dlmds look on the wire: fixed fields, since there are many of them. */
-final class PeerLayout implements Messages.Layout<SequencedMessage> {
+public final class PeerLayout implements Messages.Layout<SequencedMessage> {
     /** What may be said between dlmds: numbered messages one way, what has been received the other. */
     static final Protocol<SequencedMessage, Void, SequencedMessage.Received> PROTOCOL = new Protocol<>(
             new Messages<SequencedMessage>().with(1, SequencedMessage.class, new PeerLayout()),

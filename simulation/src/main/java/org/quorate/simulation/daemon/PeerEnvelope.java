@@ -5,4 +5,4 @@ import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.simulation.world.SimulatedProcess;
 
 /** A message between lock daemons on its way. */
-record PeerEnvelope(NodeId from, SimulatedProcess sender, long epoch, PeerMessage message) {}
+public record PeerEnvelope(NodeId from, SimulatedProcess sender, long epoch, PeerMessage message) {}

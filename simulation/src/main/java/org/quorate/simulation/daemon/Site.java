@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.cman.group.JoinPause;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.rgmanager.core.part.Part;
@@ -61,6 +62,7 @@ public final class Site {
         addShared(config);
         links = new Links(world);
         group = new Group(world, links, config.totem().token());
+        group.pauseAfterJoins(JoinPause.of(config.nodes().size(), config.totem().token()));
         lockPeers = new PeerConnections<>(links);
         resources = new RunningResources(world);
         fences = new FenceDevices(world);

@@ -23,6 +23,8 @@ public final class Group {
     private final TreeMap<String, GroupMember> members = new TreeMap<>();
     private final TreeSet<NodeId> heartbeatsOnly = new TreeSet<>();
     private boolean spreadsSilence = true;
+    private boolean mergesTheDead = true;
+    private Duration joinPause = Duration.ZERO;
 
     /** A group without members that takes a silent one for gone after the token timeout. */
     public Group(World world, Links links, Duration token) {
@@ -44,6 +46,27 @@ public final class Group {
     /** From now on, this node receives the others' heartbeats and nothing else, as if unicast were blocked. */
     public void passOnlyHeartbeatsTo(NodeId node) {
         heartbeatsOnly.add(node);
+    }
+
+    /**
+     * From now on a merge takes in only members that live, as JGroups' does. Otherwise it takes in all that were heard
+     * lately, which yields further views: good for testing safety, but not for counting.
+     */
+    public void mergeOnlyTheLiving() {
+        mergesTheDead = false;
+    }
+
+    boolean mayMerge(String address) {
+        return mergesTheDead || members.containsKey(address);
+    }
+
+    /** From now on, a coordinator that has taken in a member takes in no other for this time. */
+    public void pauseAfterJoins(Duration pause) {
+        joinPause = pause;
+    }
+
+    Duration joinPause() {
+        return joinPause;
     }
 
     boolean spreadsSilence() {

@@ -52,6 +52,7 @@ public final class GroupMember {
     private Optional<View> view = Optional.empty();
     private Optional<Moment> mergeAt = Optional.empty();
     private Moment mayFound;
+    private Moment mayTakeIn = Moment.START;
     private long highest;
 
     /** What a heartbeat says. */
@@ -67,7 +68,7 @@ public final class GroupMember {
         this.address = address;
         this.listener = listener;
         interval = Collections.min(List.of(group.token().dividedBy(4), LONGEST_INTERVAL));
-        mayFound = now().plus(JOIN_TIMEOUT);
+        mayFound = now().plus(JOIN_TIMEOUT).plus(group.joinPause());
     }
 
     /** How the group calls it. */
@@ -229,12 +230,7 @@ public final class GroupMember {
         var next = new ArrayList<>(present.members());
         next.removeAll(suspects);
         boolean changed = next.size() < present.members().size();
-        for (var entry : mutual().entrySet()) {
-            if (entry.getValue().view().isEmpty() && !next.contains(entry.getKey())) {
-                next.add(entry.getKey());
-                changed = true;
-            }
-        }
+        changed |= !now().isBefore(mayTakeIn) && takeIn(next);
         changed |= merge(present, next);
         if (changed) {
             announce(new View(Math.max(highest, present.number()) + 1, address, next), next);
@@ -245,11 +241,21 @@ public final class GroupMember {
         }
     }
 
+    /** Takes in the members that have no view yet, and returns whether there are any. */
+    private boolean takeIn(List<String> next) {
+        boolean any = next.addAll(mutual().entrySet().stream().filter(one -> one.getValue().view().isEmpty())
+                .map(Map.Entry::getKey).filter(member -> !next.contains(member)).toList());
+        if (any) {
+            mayTakeIn = now().plus(group.joinPause());
+        }
+        return any;
+    }
+
     /** Takes in members of other views, after a while. */
     private boolean merge(View present, List<String> next) {
         var strangers = new TreeMap<String, Beat>();
         mutual().forEach((member, beat) -> {
-            if (beat.view().isPresent() && !present.has(member)) {
+            if (beat.view().isPresent() && !present.has(member) && group.mayMerge(member)) {
                 strangers.put(member, beat);
             }
         });

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.world.World;
 import org.quorate.time.Chance;
@@ -19,6 +20,7 @@ public final class Links {
     private final Chance chance;
     private final TreeMap<Direction, Integer> cuts = new TreeMap<>();
     private final List<Runnable> whenMended = new ArrayList<>();
+    private Consumer<Object> meter = _ -> { };
     private Duration slowness = Duration.ZERO;
     private int lossPermille = 5;
     private int repeatedPermille;
@@ -98,5 +100,14 @@ public final class Links {
             arrival = arrival.plus(chance.between(Duration.ofMillis(1), RETRANSMISSION));
         }
         return arrival;
+    }
+
+    /** Shows each message to the meter, once for each receiver. Heartbeats, views and repetitions are left out. */
+    public void meterBy(Consumer<Object> counter) {
+        meter = counter;
+    }
+
+    void carry(Object message) {
+        meter.accept(message);
     }
 }

@@ -26,6 +26,7 @@ final class MessageStream {
     }
 
     void send(View view, Object message) {
+        group.links().carry(message);
         held.add(new Sent(view, message));
         flush();
     }

@@ -41,6 +41,7 @@ public final class PeerConnections<M> {
 
     /** Sends; the sender listens, too. */
     public void send(NodeId from, NodeId to, M message) {
+        links.carry(message);
         peers.get(from).outgoing().computeIfAbsent(to, _ -> new Outgoing<>()).held.add(message);
         flush(from, to);
     }
