@@ -5,14 +5,14 @@
 #
 # Fails if a daemon ends with more threads or descriptors than after the first batch, or with 20 % more memory.
 # Environment: SERVICES (100), BATCHES (10) of 100 updates, 100 relocations and 1,000 status queries.
-# three-nodes.bash reads tree and sets disk and shared.
+# clusters.bash reads tree and sets disk and shared.
 # shellcheck disable=SC2034,SC2154
 set -eu
 
 source=$1
 tree=$2
 work=$source/benchmarks/target/leaks
-. "$source/benchmarks/src/main/site/three-nodes.bash"
+. "$source/benchmarks/src/main/site/clusters.bash"
 java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 services=${SERVICES:-100}
 

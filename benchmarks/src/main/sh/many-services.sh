@@ -4,7 +4,7 @@
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #
 # Environment: SERVICES ("100 1000"), SECONDS_IDLE (30), LIMIT in seconds for each step (600).
-# three-nodes.bash reads tree and sets disk, limit and shared.
+# clusters.bash reads tree and sets disk, limit and shared.
 # shellcheck disable=SC2034,SC2154
 set -eu
 
@@ -12,7 +12,7 @@ source=$1
 tree=$2
 shift 2
 work=$source/benchmarks/target/many-services
-. "$source/benchmarks/src/main/site/three-nodes.bash"
+. "$source/benchmarks/src/main/site/clusters.bash"
 
 # resources COUNT: Pacemaker's section of that name. The checks have the interval of our script agent.
 resources() {
@@ -24,18 +24,6 @@ resources() {
         echo "<op id=\"s$n-monitor\" name=\"monitor\" interval=\"30s\"/></operations></primitive>"
     done
     echo '</resources>'
-}
-
-has_started() { [ "$(wc -l < "$shared/starts")" -ge "$1" ]; }
-row() { printf '  %-58s %8.2f\n' "$1" "$(awk "BEGIN { print $2 }")"; }
-
-# timed TITLE STARTS COMMAND...: the time from the command until so many starts have happened in all.
-timed() {
-    local title=$1 starts=$2 began=$EPOCHREALTIME
-    shift 2
-    "$@" > "$work/command.out" 2>&1 || { cat "$work/command.out" >&2; fail "failed: $*"; }
-    await has_started "$starts" || fail "$title: $(wc -l < "$shared/starts") of $starts starts after $limit s"
-    row "$title" "$(stat -c %.3Y "$shared/starts") - $began"
 }
 
 # Clock ticks that the daemons of q1 and q2, which outlive the run, have used so far: their own, and their agents'.
@@ -69,11 +57,6 @@ idle() {
     echo "  idling for $1 s"
 }
 
-cut_power() {
-    site off q3
-    : > "$shared/off-q3"
-}
-
 clustat_time() {
     # shellcheck disable=SC2016
     site enter q1 bash -c 'for _ in 1 2 3 4 5; do
@@ -86,6 +69,7 @@ quorate() {
     start_quorate
     echo "Quorate, $services services, s"
     costing update "from the update until all have started" 2 "$services"
+    echo "  services on each node: $(loads | xargs)"
     row "clustat, median of 5" "$(clustat_time) / 1000000"
     update "from an update until one more has started" 3 $((services + 1))
     costing idle "${SECONDS_IDLE:-30}"

@@ -20,7 +20,7 @@ source=$1
 tree=$2
 shift 2
 work=$source/benchmarks/target/postgres
-. "$source/benchmarks/src/main/site/three-nodes.bash"
+. "$source/benchmarks/src/main/site/clusters.bash"
 java=$(sh "$source/dist/src/main/tree/usr/lib/quorate/launcher/which-java")
 suites=$source/benchmarks/src/main/postgres
 bin=/usr/lib/postgresql/15/bin

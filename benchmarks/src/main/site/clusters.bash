@@ -1,11 +1,13 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Three hosts with Quorate or Pacemaker. Sourced; needs $source, $tree and $work.
+# Hosts with Quorate or Pacemaker. Sourced; needs $source, $tree and $work. Quorate may have more than three.
 #
 # Environment: LIMIT in seconds for each step (600).
 . "$source/benchmarks/src/main/site/ground.bash"
 limit=${LIMIT:-600}
 disk=$work/conf/disk
-token=3000
+token=3000 nodes=3
+# Further elements and attributes of cluster.conf.
+cman_settings='<cman/>'
 # shellcheck disable=SC2016
 boot_quorate='for s in ccsd cman fenced rgmanager; do /etc/init.d/$s start || exit 1; done'
 boot_pacemaker='corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
@@ -13,8 +15,8 @@ boot_pacemaker='corosync && { setsid pacemakerd </dev/null >/dev/null 2>&1 & }'
 # cluster_conf VERSION SERVICES
 cluster_conf() {
     local n
-    echo "<cluster name=\"crowd\" config_version=\"$1\"><cman/><totem token=\"$token\"/><clusternodes>"
-    for n in 1 2 3; do
+    echo "<cluster name=\"crowd\" config_version=\"$1\">$cman_settings<totem token=\"$token\"/><clusternodes>"
+    for ((n = 1; n <= nodes; n++)); do
         echo "<clusternode name=\"q$n\" nodeid=\"$n\"><fence><method name=\"1\">"
         echo "<device name=\"pulled\" port=\"q$n\"/></method></fence></clusternode>"
     done
@@ -39,13 +41,13 @@ make_disk() {
     cluster_conf 1 0 > "$disk/etc/cluster/cluster.conf"
 }
 
-# power_on LETTER FIRST-SLOT: three hosts with that disk, on which nothing runs yet.
+# power_on LETTER FIRST-SLOT: the hosts, with that disk, on which nothing runs yet.
 power_on() {
     local n
     lay "$work/conf"
     shared=/proc/$ground/root/run/quorate-site/ground/shared
     : > "$shared/starts"
-    for n in 1 2 3; do
+    for ((n = 1; n <= nodes; n++)); do
         site slot "$1$n" $(($2 + n - 1))
         site on "$1$n"
     done
@@ -54,11 +56,11 @@ power_on() {
 # on_all LETTER COMMAND
 on_all() {
     local n pids=()
-    for n in 1 2 3; do
+    for ((n = 1; n <= nodes; n++)); do
         site enter "$1$n" sh -c "$2" > "$work/$1$n.out" 2>&1 &
         pids[n]=$!
     done
-    for n in 1 2 3; do
+    for ((n = 1; n <= nodes; n++)); do
         wait "${pids[n]}" || { cat "$work/$1$n.out" >&2; fail "$1$n does not start"; }
     done
 }
@@ -75,11 +77,31 @@ await() {
 # shows COUNT PATTERN: whether clustat prints so many matching lines.
 shows() { [ "$(site enter q1 clustat 2>/dev/null | grep -c "$2")" = "$1" ]; }
 
-# start_quorate: the hosts q1 to q3 form a cluster.
+has_started() { [ "$(wc -l < "$shared/starts")" -ge "$1" ]; }
+row() { printf '  %-58s %8.2f\n' "$1" "$(awk "BEGIN { print $2 }")"; }
+
+# timed TITLE STARTS COMMAND...: the time from the command until so many starts have happened in all.
+timed() {
+    local title=$1 starts=$2 began=$EPOCHREALTIME
+    shift 2
+    "$@" > "$work/command.out" 2>&1 || { cat "$work/command.out" >&2; fail "failed: $*"; }
+    await has_started "$starts" || fail "$title: $(wc -l < "$shared/starts") of $starts starts after $limit s"
+    row "$title" "$(stat -c %.3Y "$shared/starts") - $began"
+}
+
+cut_power() {
+    site off "q$nodes"
+    : > "$shared/off-q$nodes"
+}
+
+# The number of services on each node that has any, the least first.
+loads() { site enter q1 clustat | awk '$3 == "started" { load[$2]++ } END { for (n in load) print load[n] }' | sort -n; }
+
+# start_quorate: the hosts from q1 on form a cluster.
 start_quorate() {
     power_on q 1
     on_all q "$boot_quorate"
-    await shows 3 'Online.*rgmanager' || fail "the cluster does not form"
+    await shows "$nodes" 'Online.*rgmanager' || fail "the cluster does not form"
 }
 
 corosync_conf() {
