@@ -30,6 +30,22 @@ class HungManagerTest {
         });
     }
 
+    @ParameterizedTest(name = "token {0} ms, silent for {1} s")
+    @CsvSource({"10000, 20, false", "40000, 50, true", "40000, 70, false"})
+    void hasTimeForItsReportByTheTokenTimeout(int token, int seconds, boolean spared) {
+        var conf = Simulation.text("three-nodes.conf").replace("token=\"1000\"", "token=\"" + token + "\"");
+        Script.play(conf, script -> {
+            script.startAll();
+            var hung = script.process(3, "rgmanager");
+            hung.pause();
+            script.process(2, "fenced").end();
+
+            script.runFor(seconds);
+
+            assertThat(script.epoch(1).has(script.node(3).machine().id()) && hung.isAlive()).isEqualTo(spared);
+        });
+    }
+
     @Test
     void isNoticedWhileEpochsKeepChanging() {
         Script.play(Simulation.text("three-nodes.conf"), script -> {

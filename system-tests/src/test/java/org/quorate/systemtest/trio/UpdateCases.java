@@ -35,6 +35,7 @@ interface UpdateCases extends Cases {
                 "  service:fresh is new: it starts where its policy allows\n",
                 "Interrupted: service:cold\nNothing was changed.\n");
         assertThat(running()).isEqualTo(before);
+        String epoch = epoch();
         assertThat(trio().at(1, "ccs_tool", "update", "/tmp/next.conf")).matches(Output::success, "updates");
         trio().awaitOn(1, "work:fresh");
         trio().await("the old one is gone", () -> trio().where("work:cold").isEmpty());
@@ -42,6 +43,12 @@ interface UpdateCases extends Cases {
         after.remove("work:fresh");
         before.remove("work:cold");
         assertThat(after).isEqualTo(before);
+        assertThat(epoch()).as("locks and fencing have gone on in the same epoch").isEqualTo(epoch);
+    }
+
+    private String epoch() {
+        return trio().at(1, "cman_tool", "status").out().lines().filter(line -> line.contains("Generation"))
+                .findFirst().orElseThrow();
     }
 
     private SortedMap<String, Integer> running() {
