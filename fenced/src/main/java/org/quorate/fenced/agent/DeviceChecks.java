@@ -108,7 +108,7 @@ public final class DeviceChecks implements Closeable {
     /** Begins a first round soon, and others after it. */
     public void begin() {
         plan.forget();
-        routine = Clock.MONOTONIC.now().plus(EVERY);
+        routine = Clock.MONOTONIC.now().plus(EVERY).plus(APART.multipliedBy(plan.place()));
         beginSoon();
     }
 
