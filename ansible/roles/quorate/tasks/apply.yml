@@ -1,0 +1,29 @@
+---
+- name: Run quorate config apply
+  ansible.builtin.command:
+    argv: >-
+      {{ ['quorate', 'config', 'apply', '-', '--json'] + _quorate_dry_run
+         + (['--force'] if quorate_force_config | bool else []) }}
+    stdin: "{{ _quorate_config }}"
+    stdin_add_newline: false
+  when: _quorate_plan.has_commands
+  register: _quorate_apply
+  no_log: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+
+# The command's input has the passwords, but its output leaves them out.
+- name: Report the effect of cluster.conf
+  ansible.builtin.assert:
+    that: _quorate_apply.rc == 0
+    success_msg: "{{ _quorate_apply.stderr_lines }}"
+    fail_msg: "{{ _quorate_apply.stderr_lines }}"
+  when: _quorate_plan.has_commands
+  register: _quorate_applied
+  changed_when: _quorate_apply.rc == 0 and (_quorate_apply.stdout | from_json).changed
+
+- name: Say that the installed release cannot predict the effect of cluster.conf
+  ansible.builtin.debug:
+    msg: After the upgrade, cluster.conf is replaced if it differs from the template.
+  when: not _quorate_plan.has_commands
