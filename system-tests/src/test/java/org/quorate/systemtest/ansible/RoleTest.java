@@ -1,0 +1,265 @@
+package org.quorate.systemtest.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Blade;
+import org.quorate.system.Version;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.DebianRoot;
+import org.quorate.systemtest.kit.Machines;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Packages;
+import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Reader;
+import org.quorate.systemtest.kit.Releases;
+
+/** Runs the example of docs/ansible.md against the machines of Getting started. No run may log a secret. */
+@Tag("installed")
+@Tag("packages")
+@Tag("nightly")
+class RoleTest {
+    /** It has what XML, YAML and the shell give a meaning to. */
+    private static final String PASSWORD = ControlMachine.PASSWORD_MARK + "&<'\"$HOME #ä";
+    private static final String BUILT = Version.NUMBER + "-1";
+    private static final String NEXT = Version.NUMBER + "-999";
+
+    @TempDir
+    private Path folder;
+    private Path logs;
+    private Machines machines;
+    private ControlMachine ansible;
+
+    @BeforeEach
+    void boot(TestInfo test) throws Exception {
+        Needs.programs("/usr/bin/ansible-playbook", "ssh", "gpg", "apt-ftparchive");
+        logs = Path.of("target", "ansible", test.getTestMethod().orElseThrow().getName());
+        machines = Machines.bootDebianWithSystemd(folder, Build.HOME.resolve("system-tests/src/test/site/guides"), 3);
+        for (Blade machine : machines.all()) {
+            machines.await("systemd has booted", () -> machine.run("systemctl", "is-system-running").success());
+            // The machines reach no mirror, and their boards take any password that has the mark.
+            machines.sh(machine, "rm -r /etc/cluster /usr/lib/quorate /etc/apt/sources.list && " + Packages.NO_CACHES
+                    + " && sed -i \"s/-P secret '/-P '*" + ControlMachine.PASSWORD_MARK + "/\" /usr/bin/ipmitool");
+        }
+        new Reader(machines, 3).follow(Page.of("getting-started.md").section("1. Install").stream()
+                .filter(command -> command.line().contains("/etc/hosts")).toList());
+        ansible = new ControlMachine(machines, folder.resolve("control"), logs);
+        usePassword(PASSWORD);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        if (machines != null) {
+            try (Machines ending = machines) {
+                ending.report(logs);
+                assertThat(ending.twice()).isEmpty();
+                assertThat(ending.switched()).as("the role fences no node").isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void createsChangesAndUpgradesACluster() throws Exception {
+        for (Blade machine : machines.all()) {
+            machines.sh(machine, "mkdir -p /usr/lib/quorate/runtime/lib/server");
+            machines.install(Packages.jdkArchives(), machine, "/usr/lib/quorate/runtime/lib/server");
+        }
+        checkModeLeavesBareMachinesAlone();
+        refusedSetupLeavesNoConfiguration();
+
+        openFirewall();
+        ansible.play().succeeded();
+        assertThat(machines.running()).hasSize(1);
+        assertThat(query("/cluster/fencedevices/fencedevice/@password")).isEqualTo(PASSWORD);
+        assertThat(ansible.play().succeeded().changed()).isEmpty();
+
+        changedTemplateIsPredictedAndApplied();
+        upgradeStopsWhileTheClusterIsNotWell();
+    }
+
+    private void checkModeLeavesBareMachinesAlone() throws IOException {
+        var before = onEach(DebianRoot::files);
+        assertThat(ansible.play("--check").succeeded().said("install quorate, ", "start the cluster software")
+                .changed()).containsExactly("node1", "node2", "node3");
+        ansible.play("--limit", "node2").failed().said("can be started only on all nodes together");
+        assertThat(onEach(DebianRoot::files)).isEqualTo(before);
+    }
+
+    private void refusedSetupLeavesNoConfiguration() throws IOException {
+        ansible.play().failed().said("cannot be reached from", "Nothing was changed");
+        assertThat(versions()).containsOnly(BUILT);
+        machines.everywhere("[ -z \"$(ls -A /etc/cluster)\" ]");
+    }
+
+    private void changedTemplateIsPredictedAndApplied() throws IOException {
+        var daemons = daemons();
+        ansible.write("templates/cluster.conf.j2", ansible.read("roles/quorate/templates/default.conf.j2")
+                .replace("<clusternodes>", "<totem token=\"12000\"/><clusternodes>"));
+        ansible.set("quorate_config_template", "cluster.conf.j2");
+        usePassword(PASSWORD + "2");
+        // A play's own check mode is the harder case, because Ansible has no variable for it.
+        ansible.write("check.yml", ansible.read("cluster.yml") + "  check_mode: true\n");
+        assertThat(ansible.playFile("check.yml").succeeded().said("totem: added", "password ... -> ...").changed())
+                .containsExactly("node1");
+        assertThat(query("/cluster/@config_version")).isEqualTo("1");
+
+        assertThat(ansible.play().succeeded().changed()).containsExactly("node1");
+        assertThat(query("/cluster/totem/@token")).isEqualTo("12000");
+        assertThat(ansible.play("--check").succeeded().changed()).isEmpty();
+        assertThat(daemons()).isEqualTo(daemons);
+    }
+
+    private void upgradeStopsWhileTheClusterIsNotWell() throws IOException {
+        Blade owner = machines.owner();
+        var spare = machines.all().stream().filter(machine -> !machine.equals(owner)).toList();
+        var before = daemons();
+        ansible.publish(Packages.nextRelease("deb"));
+        ansible.set("quorate_version", NEXT);
+
+        machines.sh(spare.getFirst(), "echo 'DPkg::Post-Invoke { \"clusvcadm -Z web\"; };' > /etc/apt/apt.conf.d/trap");
+        ansible.play("-e", "quorate_check_attempts=3").failed().said("The cluster is not well", "web is frozen");
+        assertThat(machines.all()).filteredOn(machine -> version(machine).equals(NEXT))
+                .containsExactly(spare.getFirst());
+        assertThat(daemons()).filteredOn(before::contains).hasSize(2);
+        assertThat(machines.running()).containsExactly(owner);
+
+        machines.sh(owner, "clusvcadm -U web");
+        // As an unattended upgrade would, which leaves the old daemons running.
+        machines.sh(spare.getLast(), "apt-get update && apt-get install -y quorate quorate-agents quorate-runtime");
+        String upgraded = daemons(spare.getFirst());
+        ansible.play().succeeded();
+        assertThat(versions()).containsOnly(NEXT);
+        assertThat(daemons()).contains(upgraded).doesNotContainAnyElementsOf(before);
+        assertThat(machines.running()).hasSize(1);
+        assertWell();
+        assertThat(ansible.play().succeeded().changed()).isEmpty();
+    }
+
+    @Test
+    void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
+        openFirewall();
+        startTwoNodesOfTheLastRelease();
+        String threeNodes = ansible.read("inventory.yml");
+        ansible.write("inventory.yml", threeNodes.replaceFirst(" +node3: .*\n", ""));
+        ansible.set("quorate_two_node", "true");
+        ansible.set("quorate_check_attempts", "12");
+        Blade owner = machines.owner();
+        Blade spare = machines.other(owner);
+        String service = machines.process(owner).orElseThrow();
+        assertThat(ansible.play("--check").succeeded().said("restart the daemons").changed())
+                .containsExactly("node1", "node2");
+
+        machines.sh(spare, """
+                cd /usr/local/bin && cat > quorate <<'END' && chmod +x quorate
+                #!/bin/sh
+                [ "$1" != start ] || { rm "$0"; echo interrupted >&2; exit 1; }
+                exec /usr/sbin/quorate "$@"
+                END
+                """);
+        ansible.play().failed().said("\"stderr\": \"interrupted\"");
+        assertThat(version(owner)).isEmpty();
+        assertThat(machines.process(owner)).hasValue(service);
+
+        ansible.play().succeeded();
+        assertThat(versions()).containsExactly(BUILT, BUILT, "");
+        assertThat(machines.running()).containsExactly(spare);
+
+        ansible.write("inventory.yml", threeNodes);
+        ansible.set("quorate_two_node", "false");
+        ansible.play().succeeded();
+        assertThat(assertWell()).contains("nodes: 3, services running: 1 of 1");
+
+        machines.sh(owner, "quorate node drain node3");
+        assertThat(ansible.play().succeeded().said("node3 is in maintenance").changed()).isEmpty();
+        mistakesAreExplainedAndChangeNothing();
+    }
+
+    private void mistakesAreExplainedAndChangeNothing() throws IOException {
+        String version = query("/cluster/@config_version");
+        ansible.play("-e", "quorate_version=9.9.9-1").failed().said("packages must have one file of version 9.9.9-1");
+        ansible.set("quorate_services", "'<service>'");
+        assertThat(ansible.play().failed().said("quorate config apply: standard input:").changed()).isEmpty();
+        assertThat(query("/cluster/@config_version")).isEqualTo(version);
+    }
+
+    /** That release has no packages here, so its tree is unpacked, as from the archive. */
+    private void startTwoNodesOfTheLastRelease() throws Exception {
+        for (Blade machine : machines.all()) {
+            machines.deliver(Packages.BUILT, machine);
+            machines.sh(machine, Packages.UNPACK_JAVA);
+            machines.install(Packages.jdkArchives(), machine, "/usr/lib/jvm/runtime/lib/server");
+        }
+        for (Blade machine : machines.all().subList(0, 2)) {
+            machines.install(Releases.tree(Releases.LAST), machine);
+            machines.sh(machine, "systemctl daemon-reload");
+        }
+        machines.sh(machines.machine(1), """
+                mkdir -p /etc/cluster && cat > /etc/cluster/cluster.conf <<'END' && quorate setup shop node1 node2
+                <cluster name="shop" config_version="1">
+                  <cman transport="udpu" two_node="1" expected_votes="1"/>
+                  <clusternodes>
+                    <clusternode name="node1" nodeid="1">
+                      <fence><method name="1"><device name="ipmi" ip="192.168.100.121"/></method></fence>
+                    </clusternode>
+                    <clusternode name="node2" nodeid="2">
+                      <fence><method name="1"><device name="ipmi" ip="192.168.100.122"/></method></fence>
+                    </clusternode>
+                  </clusternodes>
+                  <fencedevices>
+                    <fencedevice name="ipmi" agent="fence_ipmilan" username="admin" password="%s"/>
+                  </fencedevices>
+                  <rm><service name="web"><systemd name="app" unit="web.service"/></service></rm>
+                </cluster>
+                END
+                """.formatted(ControlMachine.PASSWORD_MARK));
+    }
+
+    private void usePassword(String password) {
+        ansible.set("vault_ipmi_password", "'" + password.replace("'", "''") + "'");
+    }
+
+    private void openFirewall() throws IOException {
+        new Reader(machines, 3).follow(Page.of("getting-started.md").section("2. Open the firewall"));
+    }
+
+    private String assertWell() {
+        String verdict = machines.sh(machines.machine(1), "quorate check --timeout 10");
+        assertThat(verdict).startsWith("OK: shop is well");
+        return verdict;
+    }
+
+    private String query(String path) {
+        return machines.sh(machines.machine(2), "ccs_tool query " + path).strip();
+    }
+
+    private List<String> versions() {
+        return onEach(RoleTest::version);
+    }
+
+    /** Empty without the package. */
+    private static String version(Blade machine) {
+        return machine.run("dpkg-query", "-W", "-f", "${Version}", "quorate").out();
+    }
+
+    private List<String> daemons() {
+        return onEach(this::daemons);
+    }
+
+    /** Changes with each restart. */
+    private String daemons(Blade machine) {
+        return machines.sh(machine, "hostname && cat /run/cluster/cmand.pid /run/cluster/rgmanager.pid");
+    }
+
+    private <T> List<T> onEach(Function<Blade, T> question) {
+        return machines.all().stream().map(question).toList();
+    }
+}
