@@ -21,7 +21,7 @@
 #endif
 #define WITH(feature) (((FEATURES) & (feature)) != 0)
 
-/* Wrong rules. Each must lead to a counterexample; docs/voting-model.md describes them. */
+/* Wrong rules. Each must lead to a counterexample; docs/dev/voting-model.md describes them. */
 mtype = {
     WITNESS_STORES_NOTHING, OVERRIDE_FENCES_KNOWN_FAILURES, RESTART_COUNTS_BY_CLUSTER_CONF, OFF_ONE_BY_ONE,
     INSTALL_WITHOUT_STORED, ONLY_FORMED_COUNTS, ONLY_LAST_COUNTS, RELEASE_WHEN_AGENT_RETURNS, BLANK_NODE_VOTES,

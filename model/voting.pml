@@ -1,5 +1,5 @@
 /*
- * The voting rules, for Spin. docs/voting-model.md explains them, and ./check runs them.
+ * The voting rules, for Spin. docs/dev/voting-model.md explains them, and ./check runs them.
  *
  * One process takes any step of the cluster that is possible. Any set of nodes may meet at any time, so there is no
  * network. A node never notices by itself that it is cut off. WRONG(...) is false unless a short cut is switched on:

@@ -1,5 +1,5 @@
 /*
- * The rule for rgmanager's stored values, for Spin. docs/stored-values.md explains it, and says how to run this.
+ * The rule for rgmanager's stored values, for Spin. docs/dev/stored-values.md explains it, and says how to run this.
  *
  * Any set of managers may be in a quorum at any time. That covers stopped rgmanagers, a quorum disk or arbiter, last
  * node standing and overrides. WRONG(...) is false unless a short cut is switched on.

@@ -1,4 +1,4 @@
-/* The frames on dlmd.sock; see docs/protocol.md. Functions that can fail return 0 or an errno value. */
+/* The frames on dlmd.sock; see docs/dev/protocol.md. Functions that can fail return 0 or an errno value. */
 #ifndef QUORATE_FRAME_H
 #define QUORATE_FRAME_H
 

@@ -19,7 +19,7 @@ import org.quorate.wire.arbiter.Messages;
 import org.quorate.wire.arbiter.Refusal;
 
 /**
- * The file of one cluster; docs/arbiter.md describes the format. The key is in the same file as the blocks, so that
+ * The file of one cluster; docs/dev/arbiter.md describes the format. The key is in the same file as the blocks, so that
  * the two are kept or lost together.
  */
 final class StoreFile implements Closeable {

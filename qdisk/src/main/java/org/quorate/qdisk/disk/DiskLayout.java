@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.quorate.config.QuorumDiskConfig;
 
-/** The positions and checksums of the blocks of a quorum disk; docs/quorum-disk.md describes the format. */
+/** The positions and checksums of the blocks of a quorum disk; docs/dev/quorum-disk.md describes the format. */
 public final class DiskLayout {
     /** The size of the header and of each status block. */
     public static final int BLOCK_BYTES = 4096;

@@ -36,7 +36,8 @@ class ClientLibraryTest {
                 The client library breaks programs that were written for the last release (%s):
                 %s
                 Keep what was there, and add a method or type beside it. A new message or field between Quorate's own
-                programs belongs in org.quorate.wire.internal: see "Add a message to a daemon" in docs/extending.md.""",
+                programs belongs in org.quorate.wire.internal: see "Add a message to a daemon" in
+                docs/dev/extending.md.""",
                 Releases.LAST, String.join("\n", breaks)).isEmpty();
     }
 

@@ -36,7 +36,7 @@ class ArbiterMemoryTest {
     private static final int SECONDS = Integer.getInteger("quorate.seconds", 60);
     /** More than a block with the voting records of two nodes. */
     private static final int BLOCK_BYTES = 800;
-    /** The peak in docs/arbiter.md, and a margin for the compiler's timing. */
+    /** The peak in docs/dev/arbiter.md, and a margin for the compiler's timing. */
     private static final int LIMIT_KIBIBYTES = 46 * 1024;
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
