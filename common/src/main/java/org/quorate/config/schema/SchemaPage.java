@@ -11,19 +11,20 @@ public final class SchemaPage {
             # cluster.conf
 
             `/etc/cluster/cluster.conf`, the same on every node: XML 1.0, one root element `cluster`, all data in
-            attributes, in the format of RHEL 4 to 6. After a change, raise `config_version` and run
-            `ccs_tool update /etc/cluster/cluster.conf`. Examples are in `/usr/share/doc/quorate/examples`, and sizes
-            and encodings in [Limits](limits.md). This page comes from the schema of `ccs_config_validate`.
+            attributes, in the format of RHEL 4 to 6. Change it with `quorate config edit`. Examples are in
+            `/usr/share/doc/quorate/examples`, and sizes and encodings in [Limits](limits.md). This page comes from the
+            schema of `ccs_config_validate`.
 
             A changed attribute takes effect *at once* when a newer version is activated, by a *resource restart* that
             the update causes, after a *restart* of the daemon that reads it, or after a *cluster restart* (all nodes
-            stopped and started). Attributes and elements with *no effect* are listed last, and so are the
-            [resources without an agent](#resources-without-an-agent).
+            stopped and started). Attributes with *no effect*, and those of the
+            [resources without an agent](#resources-without-an-agent), are only named here; `man cluster.conf`
+            describes them too.
 
             *At once* also holds when an attribute is added or removed, and restarts that were counted stay counted.
             In place of a *resource restart*, an OCF agent may [reload](man/rgmanager.md#locks-and-updates) a
             parameter, and instances restart [one at a time](replicated-services.md#changing-one). A new number in
-            `instances` only starts or stops the difference. `ccs_tool update --dry-run` says what an update would do.
+            `instances` only starts or stops the difference. A dry run says what an update would do.
 
             Marks: **r** required, **u** unique, **k** key of the resource (references repeat it), *new* newer than
             RHCS 3.0.12, *old* accepted for compatibility.
@@ -68,7 +69,7 @@ public final class SchemaPage {
         String reader = ReferenceText.isIgnored(rule) ? "ignored" : "read by " + rule.reader();
         page.append("## `").append(full).append("`\n\n").append(sentence(rule.meaning())).append(" (")
                 .append(reader).append(")\n\n");
-        table(ReferenceText.attributes(rule));
+        attributes(ReferenceText.attributes(rule));
         if (rule.open()) {
             page.append("Other attributes are passed to the fence agent unchanged.\n\n");
         }
@@ -79,13 +80,15 @@ public final class SchemaPage {
 
     private void resources() {
         page.append("## Resources\n\nDefine a resource inside a `service` or `vm`, or define it in `resources` and"
-                + " refer to it as `<TYPE ref=\"KEY\"/>`.\nEvery resource accepts these attributes:\n\n");
-        table(Schema.ofAnyResource());
-        page.append("A child element `action` overrides an action's interval or timeout:\n\n");
-        table(Schema.action().attributes());
+                + " refer to it as `<TYPE ref=\"KEY\"/>`.\nEvery resource accepts the following attributes.\n\n");
+        attributes(Schema.ofAnyResource());
+        page.append("A child element `action` overrides an action's interval or timeout.\n\n");
+        attributes(Schema.action().attributes());
         Schema.types().stream().filter(type -> !type.lacksAgent()).forEach(this::type);
         page.append("## Resources without an agent\n\n").append(folded(ReferenceText.WITHOUT_AGENT)).append("\n\n");
-        Schema.types().stream().filter(ResourceType::lacksAgent).forEach(this::type);
+        page.append("| type | attributes |\n|---|---|\n");
+        Schema.types().stream().filter(ResourceType::lacksAgent).forEach(type -> page.append("| `").append(type.name())
+                .append("` | ").append(names(type.parameters())).append(" |\n"));
     }
 
     private void type(ResourceType type) {
@@ -93,7 +96,6 @@ public final class SchemaPage {
         Stream<String> notes = Stream.of(
                 type.name().equals("primary") ? "Its content runs on the primary of a service with instances; see"
                         + " [Replicated services](replicated-services.md)." : "",
-                type.lacksAgent() ? "**" + ReferenceText.NO_AGENT + "**" : "",
                 type.once() ? "Each resource of this type can be used only once." : "",
                 type.forbidden().isEmpty() ? "" : "Forbidden children: " + quoted(type.forbidden()) + ".",
                 type.children().isEmpty() ? "" : "Children (start/stop level): " + type.children().stream()
@@ -101,7 +103,7 @@ public final class SchemaPage {
                         .collect(Collectors.joining(", ")) + ".");
         String line = notes.filter(note -> !note.isEmpty()).collect(Collectors.joining(" "));
         page.append(folded(line)).append(line.isEmpty() ? "" : "\n\n");
-        table(type.parameters());
+        attributes(type.parameters());
         if (type.open()) {
             page.append("Other attributes are passed to the agent. Write its `type` as `parameter_type`.\n\n");
         }
@@ -116,16 +118,35 @@ public final class SchemaPage {
         return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
     }
 
+    private static String names(List<AttributeRule> rules) {
+        return quoted(rules.stream().map(AttributeRule::name).toList());
+    }
+
+    private void attributes(List<AttributeRule> rules) {
+        var byEffect = rules.stream().collect(Collectors.partitioningBy(rule -> rule.live() != Live.NEVER));
+        table(byEffect.get(true));
+        if (!byEffect.get(false).isEmpty()) {
+            page.append(folded("These attributes have no effect: " + names(byEffect.get(false)) + ".")).append("\n\n");
+        }
+    }
+
+    /** If a change of every attribute takes effect alike, a sentence says so in place of a column. */
     private void table(List<AttributeRule> rules) {
         if (rules.isEmpty()) {
             return;
         }
-        page.append("| attribute | values | default | marks | a change takes effect | meaning |\n"
-                + "|---|---|---|---|---|---|\n");
+        Live first = rules.getFirst().live();
+        boolean alike = rules.stream().allMatch(rule -> rule.live() == first);
+        if (alike) {
+            page.append("A change takes effect ").append(first == Live.NOW ? "" : "by a ").append(first)
+                    .append(".\n\n");
+        }
+        page.append("| attribute | values | default | marks |").append(alike ? "" : " a change takes effect |")
+                .append(" meaning |\n").append("|---".repeat(alike ? 5 : 6)).append("|\n");
         for (AttributeRule rule : rules) {
             String preset = rule.inherited().map(from -> "from " + from).or(rule::preset).orElse("-");
             page.append("| `").append(rule.name()).append("` | ").append(rule.type()).append(" | ").append(preset)
-                    .append(" | ").append(marks(rule)).append(" | ").append(rule.live()).append(" | ")
+                    .append(" | ").append(marks(rule)).append(" | ").append(alike ? "" : rule.live() + " | ")
                     .append(rule.meaning()).append(" |\n");
         }
         page.append('\n');
