@@ -27,7 +27,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.TwoOwners;
 
 /**
- * The table of docs/hidden-faults.md. Each fault is planted on both standbys of three nodes. Either
+ * The table of docs/dev/hidden-fault-tests.md. Each fault is planted on both standbys of three nodes. Either
  * {@code quorate check --now} names it, or the service survives a power cut of its owner.
  *
  * <p>{@code -Dquorate.faults=REGEX} chooses rows.
@@ -224,7 +224,7 @@ class HiddenFaultsTest extends OneCluster {
     @Test
     @Order(1)
     void thePageHasTheseRows() throws IOException {
-        assertThat(Files.readString(Build.HOME.resolve("docs/hidden-faults.md")).lines()
+        assertThat(Files.readString(Build.HOME.resolve("docs/dev/hidden-fault-tests.md")).lines()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Fault ")))
                 .containsExactlyElementsOf(Stream.concat(named().stream(), harmless().stream()).map(fault -> "| "
                         + fault + " | " + (fault.kind().isEmpty() ? "None; the service comes back"

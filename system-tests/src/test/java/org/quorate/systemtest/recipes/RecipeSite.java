@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
@@ -18,7 +17,6 @@ import org.quorate.systemtest.kit.Reader;
 /** The machines of Getting started with Quorate installed, this host's servers, and a disk that they share. */
 record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCloseable {
     private static final Path SITES = Build.HOME.resolve("system-tests/src/test/site");
-    private static final Pattern VERSION = Pattern.compile("(?<=config_version=\")\\d+");
 
     /** Boots machines, of which the first are nodes, and watches that the unit never runs on two. */
     static RecipeSite boot(Path folder, String name, int machines, int nodes, String unit) throws Exception {
@@ -67,7 +65,7 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
     void follow(String recipe) throws IOException {
         var page = Page.of("recipes/" + recipe);
         for (var command : page.commands()) {
-            if (command.line().startsWith("ccs_tool update")) {
+            if (command.line().startsWith("quorate config apply")) {
                 addService(page.block("xml"));
             }
             reader.follow(List.of(command));
@@ -77,8 +75,7 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
     /** Does what the reader does in an editor. */
     private void addService(String xml) throws IOException {
         Path file = machines().machine(1).root().orElseThrow().resolve("etc/cluster/cluster.conf");
-        Files.writeString(file, VERSION.matcher(Files.readString(file).replace("</rm>", xml + "</rm>"))
-                .replaceFirst(version -> Integer.toString(Integer.parseInt(version.group()) + 1)));
+        Files.writeString(file, Files.readString(file).replace("</rm>", xml + "</rm>"));
     }
 
     @Override

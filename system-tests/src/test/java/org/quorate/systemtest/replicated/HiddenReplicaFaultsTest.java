@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
 
-/** The PostgreSQL rows of docs/hidden-faults.md, while a client commits. */
+/** The PostgreSQL rows of docs/dev/hidden-fault-tests.md, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -40,15 +40,15 @@ record Guide(VirtualSite site) {
         if (!site.isOn(node)) {
             site.switchOn(node);
         }
-        switch (command.line().split(" ")[0]) {
-            case "poweroff" -> {
-                // The machine dies under the command, so there is no exit status to check.
-                site.at(node, command.line());
-                site.await("it is off", () -> !site.isOn(node));
-            }
-            case "clustat" -> site.await(command.toString(), () -> command.isShownIn(site.at(node, "clustat").out()));
-            case "quorate" -> command.assertShownIn(site.sh(node, command.line() + SETUP_OPTIONS));
-            default -> command.assertShownIn(site.sh(node, command.line()));
+        String line = command.line();
+        if (line.startsWith("poweroff")) {
+            // The machine dies under the command, so there is no exit status to check.
+            site.at(node, line);
+            site.await("it is off", () -> !site.isOn(node));
+        } else if (List.of("clustat", "quorate status").contains(line)) {
+            site.await(command.toString(), () -> command.isShownIn(site.at(node, line).out()));
+        } else {
+            command.assertShownIn(site.sh(node, line.startsWith("quorate setup") ? line + SETUP_OPTIONS : line));
         }
     }
 }
