@@ -23,7 +23,7 @@ install_tools() {
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
         gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap \
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
-        chromium fonts-wqy-microhei shellcheck git spin prometheus
+        chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 }
 

@@ -18,7 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         tier: [run]
-        part: [lint, quick, seeds, model, api, agents, console, packages, nodes]
+        part: [lint, site, quick, seeds, model, api, agents, console, packages, nodes]
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}

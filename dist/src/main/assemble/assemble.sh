@@ -56,6 +56,7 @@ done
 # The pages of docs/ are installed beside the README, so the links between them change.
 doc=$tree/usr/share/doc/quorate
 cp -R "$source/docs/." "$source"/*.md "$source/LICENSE" "$doc"
+rm -r "$doc/build-site" "$doc/site"
 sed -i 's,](docs/,](,g; s,](\.\./etc/cluster/,](examples/,g; s,](\.\./,](,g' "$doc"/*.md
 sed -i 's,](\.\./\.\./,](../,g' "$doc"/*/*.md
 sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/network.md" > "$doc/examples/nftables.conf"

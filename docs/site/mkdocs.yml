@@ -1,0 +1,146 @@
+# The manual as a site. docs/build-site gathers the pages, and runs MkDocs with this file.
+site_name: Quorate
+docs_dir: pages
+use_directory_urls: false
+hooks: [checks.py]
+plugins: [search]
+
+theme:
+  name: material
+  # The theme's fonts would come from another host.
+  font: false
+  icon:
+    logo: material/server-network
+  features: [navigation.tabs, navigation.top]
+  palette:
+    primary: blue grey
+    accent: teal
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      # The same anchors as on GitHub.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+nav:
+  - Start:
+      - Overview: index.md
+      - getting-started.md
+      - getting-started.zh-CN.md
+      - packages.md
+      - Coming from RHCS: differences.md
+      - pacemaker.md
+  - Concepts:
+      - concepts.md
+      - two-nodes.md
+      - placement.md
+      - replicated-services.md
+      - ordinary-trouble.md
+      - hidden-faults.md
+      - security.md
+  - Tasks:
+      - administration.md
+      - fencing.md
+      - network.md
+      - monitoring.md
+      - console.md
+      - troubleshooting.md
+      - recovery.md
+      - upgrade.md
+  - Recipes:
+      - Overview: recipes/README.md
+      - recipes/nginx.md
+      - recipes/tomcat.md
+      - recipes/cloud.md
+      - recipes/virtual-machine.md
+      - postgresql.md
+      - recipes/pgbackrest.md
+      - recipes/postgresql-lvm.md
+      - recipes/nfs.md
+      - recipes/drbd.md
+  - Reference:
+      - commands.md
+      - man/quorate.md
+      - cluster.conf.md
+      - agents.md
+      - events.md
+      - locks.md
+      - http-api.md
+      - clustat-json.md
+      - Other commands:
+          - man/ccs.md
+          - man/ccs_config_dump.md
+          - man/ccs_config_validate.md
+          - man/ccs_sync.md
+          - man/ccs_test.md
+          - man/ccs_tool.md
+          - man/clubufflush.md
+          - man/clufindhostname.md
+          - man/clulog.md
+          - man/clustat.md
+          - man/clusvcadm.md
+          - man/cman_tool.md
+          - man/dlm_lock.md
+          - man/dlm_tool.md
+          - man/dtest.md
+          - man/fence_ack_manual.md
+          - man/fence_check.md
+          - man/fence_glue.md
+          - man/fence_node.md
+          - man/fence_tool.md
+          - man/group_tool.md
+          - man/luci_admin.md
+          - man/mkqdisk.md
+          - man/rg_test.md
+          - man/ricci_admin.md
+          - man/system-config-cluster.md
+      - Daemons and files:
+          - man/ccsd.md
+          - man/cmand.md
+          - man/dlmd.md
+          - man/fenced.md
+          - man/luci.md
+          - man/qdiskd.md
+          - man/quorate-arbiter.md
+          - man/rgmanager.md
+          - man/ricci.md
+          - man/cluster.conf.md
+          - man/qdisk.md
+      - limits.md
+      - benchmarks.md
+      - lock-benchmarks.md
+      - glossary.md
+      - CHANGELOG.md
+      - SECURITY.md
+  - Development:
+      - Overview: dev/README.md
+      - CONTRIBUTING.md
+      - dev/architecture.md
+      - Working on the code:
+          - dev/extending.md
+          - dev/console-development.md
+          - dev/terms.md
+          - dev/manual.md
+          - dev/releasing.md
+      - Why no service runs twice:
+          - dev/voting-model.md
+          - dev/stored-values.md
+          - dev/quorum-disk.md
+          - dev/arbiter.md
+          - dev/postgresql-internals.md
+      - Rules and formats:
+          - dev/daemon-rules.md
+          - dev/protocol.md
+          - dev/prediction.md
+          - dev/agent-interface.md
+          - dev/watchdog-devices.md
+      - Compatibility:
+          - dev/rhcs-edge-cases.md
+          - dev/pacemaker-import.md
+      - Tests:
+          - dev/simulator.md
+          - dev/trouble-tests.md
+          - dev/hidden-fault-tests.md
+          - dev/recipe-tests.md
