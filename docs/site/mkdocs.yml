@@ -13,8 +13,8 @@ theme:
     logo: material/server-network
   features: [navigation.tabs, navigation.top]
   palette:
-    primary: blue grey
-    accent: teal
+    primary: indigo
+    accent: indigo
 
 markdown_extensions:
   - pymdownx.highlight
@@ -113,7 +113,7 @@ nav:
       - lock-benchmarks.md
       - glossary.md
       - CHANGELOG.md
-      - SECURITY.md
+      - Security policy: SECURITY.md
   - Development:
       - Overview: dev/README.md
       - CONTRIBUTING.md

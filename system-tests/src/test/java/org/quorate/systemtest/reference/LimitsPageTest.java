@@ -37,7 +37,7 @@ class LimitsPageTest {
     void statesTheEnforcedLimit(String row, int column, String constant) throws Exception {
         var field = Class.forName("org.quorate." + constant.split(" ")[0]).getDeclaredField(constant.split(" ")[1]);
         field.setAccessible(true);
-        assertThat(cell("# Limits", "| " + row, column)).contains(field.getLong(null));
+        assertThat(cell("## Cluster size", "| " + row, column)).contains(field.getLong(null));
     }
 
     @Test
