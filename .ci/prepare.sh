@@ -23,7 +23,7 @@ install_tools() {
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
         gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap \
         firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
-        chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material
+        chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material ansible-core ansible-lint
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 }
 
@@ -42,7 +42,8 @@ prepare() {
 # Also for the recipes, the guides and replicated services. PAF is only unpacked: its package would bring Pacemaker.
 prepare_nightly() {
     prepare
-    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy
+    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy \
+        openssh-client gnupg apt-utils python3
     # Debian has one version of PostgreSQL. Without micromamba, the tests of the newest are skipped, and that fails.
     if command -v micromamba > /dev/null && [ ! -e /opt/postgresql-newest ]; then
         micromamba create -y -q -p /opt/postgresql-newest -c conda-forge postgresql
