@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param from      its owner or primary before; empty for none
  * @param to        its owner or primary afterwards; several if that depends on how long agents take
  * @param instances the nodes on which an instance of it runs afterwards
- * @param reason    the text of a {@link Remark}; empty if it runs
+ * @param reason    the text of a {@link Remark}; empty if it runs, unless it runs on unattended
  * @param detail    rgmanager's own words; may be empty
  */
 public record Outcome(String service, String fate, String from, List<String> to, List<String> instances,
@@ -23,6 +23,11 @@ public record Outcome(String service, String fate, String from, List<String> to,
     /** Whether its reason is one of these. */
     public boolean isFor(Remark... reasons) {
         return Stream.of(reasons).anyMatch(one -> one.text().equals(reason));
+    }
+
+    /** Whether it keeps running on a hands-off node that has lost quorum, or whose daemons have stopped. */
+    public boolean isUnattended() {
+        return is(Fate.STAYS) && isFor(Remark.HANDS_OFF);
     }
 
     /** Whether the failure ends it. */

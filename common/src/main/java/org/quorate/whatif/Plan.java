@@ -1,9 +1,13 @@
 package org.quorate.whatif;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceRequest;
 
 /**
  * What an administrator is about to do.
@@ -15,18 +19,24 @@ public record Plan(byte[] draft, List<Step> steps) {
     /** In a step, the node that predicts. No node has this name. */
     public static final String HERE = ".";
 
-    /** The actions that can interrupt a service. */
+    /** The orders and updates whose effect can be predicted. */
     public enum Action {
-        ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF;
+        ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
+        FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON;
 
         /** Whether it is about a node, and changes cluster.conf. */
         public boolean isMaintenance() {
             return this == MAINTENANCE_ON || this == MAINTENANCE_OFF;
         }
 
-        /** The action of this name in the HTTP API, such as {@code maintenance-on}. */
+        /** Whether an administrator says with it that the cause of the service's failures is repaired. */
+        public boolean clearsFailures() {
+            return this == CONVALESCE || this == RESET_FAILURES;
+        }
+
+        /** The action of this name in the HTTP API, such as {@code maintenance-on}. The API has only some. */
         public static Optional<Action> named(String name) {
-            return Stream.of(values())
+            return EnumSet.range(ENABLE, MAINTENANCE_OFF).stream()
                     .filter(one -> one.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(name)).findFirst();
         }
     }
@@ -34,10 +44,66 @@ public record Plan(byte[] draft, List<Step> steps) {
     /**
      * One action.
      *
-     * @param service empty for maintenance
-     * @param node    the name of the node that the action is aimed at; empty to let the cluster choose
+     * @param service  empty for maintenance and hands off
+     * @param node     the name of the node that the action is aimed at; empty for all, or to let the cluster choose
+     * @param resource empty unless the action is about one
      */
-    public record Step(Action action, String service, String node) {}
+    public record Step(Action action, String service, String node, String resource) {
+        public Step {
+            resource = resource == null ? "" : resource;
+        }
+
+        /** An action that is about no single resource. */
+        public Step(Action action, String service, String node) {
+            this(action, service, node, "");
+        }
+
+        /**
+         * The message to rgmanager, for the predictor and the command alike. Maintenance has none. A ban has no end.
+         *
+         * @param id the node id of {@link #node}, or 0
+         */
+        public Message message(int id) {
+            return switch (action) {
+                case ENABLE -> request(ServiceRequest.ENABLE, id);
+                case DISABLE -> request(ServiceRequest.DISABLE, id);
+                case STOP -> request(ServiceRequest.STOP_USER, id);
+                case RESTART -> request(ServiceRequest.RESTART, id);
+                case RELOCATE -> request(ServiceRequest.RELOCATE, id);
+                case MIGRATE -> request(ServiceRequest.MIGRATE, id);
+                case FREEZE -> request(ServiceRequest.FREEZE, id);
+                case UNFREEZE -> request(ServiceRequest.UNFREEZE, id);
+                case CONVALESCE -> request(ServiceRequest.CONVALESCE, id);
+                case BAN -> new Message.Order(new ServiceOrder.Ban(name(), id, 0));
+                case UNBAN -> new Message.Order(new ServiceOrder.LiftBan(name(), id));
+                case RESET_FAILURES -> new Message.Order(new ServiceOrder.ResetFailures(name()));
+                case RESTART_RESOURCE -> new Message.Order(new ServiceOrder.RestartResource(name(), resource));
+                case UNMANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, false));
+                case MANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, true));
+                case HANDS_OFF -> new Message.Order(new ServiceOrder.HandsOff(id));
+                case HANDS_ON -> new Message.Order(new ServiceOrder.HandsOn(id, false));
+                case MAINTENANCE_ON, MAINTENANCE_OFF -> throw new IllegalStateException("maintenance is an update");
+            };
+        }
+
+        private Message request(ServiceRequest request, int id) {
+            return new Message.Request(
+                    new RgRequest.Act(request, name(), id, request == ServiceRequest.ENABLE && id == 0));
+        }
+
+        private ServiceName name() {
+            return ServiceName.parse(service);
+        }
+    }
+
+    /** A step in one of rgmanager's two protocols. */
+    public sealed interface Message {
+        /** A request that RHCS has too. */
+        record Request(RgRequest.Act act) implements Message {}
+
+        /** Any other. */
+        record Order(ServiceOrder order) implements Message {}
+    }
 
     public Plan {
         draft = draft == null ? new byte[0] : draft;

@@ -27,6 +27,8 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
     public static final String PLAN = "plan";
     /** The argument for {@link Risks}. */
     public static final String RISKS = "risks";
+    /** The argument for a {@link Scenario} in which only the daemons stop. */
+    public static final String STOP = "stop";
     /** A time for the daemons that a busy node does not exceed. */
     public static final Duration PATIENT = Duration.ofSeconds(5);
     /** The exit status with which the program refuses a question; its output is then the reason. */
@@ -66,6 +68,15 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
      */
     public Forecast ask(Question question) throws IOException {
         return run(List.of(), question, Forecast.class);
+    }
+
+    /**
+     * Predicts that the daemons of these nodes stop in turn, and that the machines stay on.
+     *
+     * @throws IOException with one line, if that cannot be predicted
+     */
+    public Prediction ofStop(List<String> nodes) throws IOException {
+        return run(List.of(STOP), new Scenario(nodes, false, true), Prediction.class);
     }
 
     /** The effect of a plan on the running cluster, or why it is unknown. */

@@ -10,9 +10,15 @@ import org.quorate.api.rgmanager.ServiceChange;
  * @param services in the order of the running configuration, then those that are new
  * @param remarks  lines for people
  * @param unknown  why nothing is known of the services; else empty
+ * @param pauses   those that begin or end
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown) {
+        String unknown, List<Supervision> pauses) {
+    /** A preview in which no pause begins or ends. */
+    public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
+        this(votes, services, remarks, unknown, List.of());
+    }
+
     /** The preview of a plan that could not be rehearsed. */
     public static Preview unknown(String why) {
         return new Preview(List.of(), List.of(), List.of(), why);

@@ -8,7 +8,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
@@ -26,14 +25,13 @@ import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
-import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.cman.ClusterWaits;
 import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
 import org.quorate.tools.service.OrderOptions;
 import org.quorate.tools.service.OrderWarnings;
 import org.quorate.tools.service.RollingRestart;
-import org.quorate.tools.service.ServiceWait;
+import org.quorate.tools.service.ServiceCall;
 import org.quorate.tools.service.SettleWait;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.FrameClient;
@@ -43,11 +41,7 @@ import org.quorate.wire.RefusedException;
 
 /** {@code clusvcadm}: starts, stops and moves services. clusvcadm(8). */
 public final class Clusvcadm {
-    private static final Set<ServiceRequest> ORDERS = Set.of(ServiceRequest.ENABLE, ServiceRequest.DISABLE,
-            ServiceRequest.FREEZE, ServiceRequest.UNFREEZE);
     private static final Duration ANSWER = Duration.ofSeconds(30);
-    /** A service takes as long to start as its agents like. */
-    private static final Duration END = Duration.ofDays(1);
     private static final String HELP = """
             Usage:
               clusvcadm -e <service> [-m <member>]  Enable a service, here or on a member
@@ -304,8 +298,10 @@ public final class Clusvcadm {
         try (var reader = new StatusReader(paths, options)) {
             return new RollingRestart("clusvcadm", name.text(),
                     () -> reader.read(System.currentTimeMillis(), text -> text),
-                    (wanted, node) -> ask(wanted, name, nodes.stream().filter(one -> one.name().equals(node))
-                            .findFirst(), nodes), err, RollingRestart.PATIENCE).run();
+                    step -> ask(step.action() == Plan.Action.RELOCATE ? ServiceRequest.RELOCATE
+                            : ServiceRequest.RESTART, name,
+                            nodes.stream().filter(one -> one.name().equals(step.node())).findFirst(), nodes),
+                    err, RollingRestart.PATIENCE).run();
         } catch (IOException gone) {
             err.println("clusvcadm: " + gone.getMessage());
             return 1;
@@ -328,19 +324,18 @@ public final class Clusvcadm {
             List<CmanReply.Node> nodes) {
         out.print(leadingText(wanted, name, node.map(CmanReply.Node::name)));
         out.flush();
-        FrameClient<RgRequest, RgReply, RgEvent> rgmanager;
+        ServiceCall call;
         try {
-            rgmanager = rgmanager();
+            call = new ServiceCall(paths, "clusvcadm");
         } catch (IOException missing) {
             out.println("Could not connect to resource group manager");
             return 1;
         }
-        try (rgmanager; var _ = WaitReporter.start("clusvcadm", err, () -> ServiceWait.reason(paths, name))) {
+        try (call) {
             int id = node.map(CmanReply.Node::id).orElse(0);
             boolean said = wanted == ServiceRequest.DISABLE ? stopped : domain;
-            var reply = rgmanager.call(new RgRequest.Act(wanted, name, id, said), END);
-            return reply instanceof RgReply.Ended ended ? show(wanted, name, id, ended, nodes) : 1;
-        } catch (IOException | RefusedException gone) {
+            return show(wanted, name, id, call.ask(new RgRequest.Act(wanted, name, id, said), err), nodes);
+        } catch (IOException gone) {
             err.println("Error receiving reply!");
             return 1;
         }
@@ -381,8 +376,7 @@ public final class Clusvcadm {
             out.println((asked != 0 && asked != ended.owner() ? "Warning: " : "") + name + " is now running on "
                     + owner);
         }
-        // An order that has succeeded comes with a reason only if it could not be stored.
-        if (ended.result() != ServiceResult.SUCCESS || ORDERS.contains(wanted)) {
+        if (ended.result() != ServiceResult.SUCCESS || ServiceCall.isStored(wanted)) {
             sayWhy(ended);
         }
         if (ended.result() == ServiceResult.NO_QUORUM) {

@@ -213,6 +213,11 @@ public final class Services {
         return ManagerSnapshot.of(context);
     }
 
+    /** The services and instances that run on here without their locks, because this node is hands-off. */
+    public List<ServiceName> leftRunning() {
+        return List.copyOf(handsOff.unlocked());
+    }
+
     private void begin(ServicesEvent.Began began) {
         leftBehind.begin(began);
         context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());

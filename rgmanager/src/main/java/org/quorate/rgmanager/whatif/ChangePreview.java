@@ -7,14 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.rgmanager.core.change.ChangeCauses;
@@ -23,6 +20,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.Supervision;
 
 /** The effect of an update or of orders on each service. The cores carry them out in a rehearsal. */
 public final class ChangePreview {
@@ -34,6 +32,7 @@ public final class ChangePreview {
     private final List<ServiceName> changed;
     private final KnownFailures failures;
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
+    private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
 
     private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, ServiceConfiguration next,
             Map<String, List<String>> lacking) {
@@ -52,7 +51,7 @@ public final class ChangePreview {
      * @param lacking by service, the nodes on which its start fails
      * @return all services in the order of the running configuration, then those that are new
      */
-    public static RgReply.Effect of(ServiceConfiguration running, ManagerSnapshot state,
+    public static Preview of(ServiceConfiguration running, ManagerSnapshot state,
             Optional<ServiceConfiguration> draft, List<Plan.Step> orders, Map<String, List<String>> lacking) {
         var preview = new ChangePreview(running, state, draft.orElse(running), lacking);
         draft.ifPresent(_ -> preview.remarkOnDraft());
@@ -60,8 +59,8 @@ public final class ChangePreview {
                 .mapToObj(variation -> preview.rehearse(variation, draft.isPresent(), orders)).toList();
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
-        return new RgReply.Effect(all.stream().map(service -> worst(service, runs)).toList(),
-                List.copyOf(preview.remarks));
+        return new Preview(List.of(), all.stream().map(service -> worst(service, runs)).toList(),
+                List.copyOf(preview.remarks), "", List.copyOf(preview.pauses));
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -86,16 +85,16 @@ public final class ChangePreview {
         var cluster = new Rehearsal(old, state, variation);
         var before = Position.allIn(cluster);
         changed.forEach(cluster.agents()::mend);
+        orders.stream().filter(order -> order.action().clearsFailures())
+                .forEach(order -> cluster.agents().mend(ServiceName.parse(order.service())));
         failures.plantIn(cluster);
         if (updates) {
             cluster.update(next);
         }
-        for (var order : orders) {
-            if (cluster.order(eventOf(order, next)).orElse(null) instanceof RgReply.Ended ended
-                    && ended.result() != ServiceResult.SUCCESS) {
-                remarks.add("the order for " + order.service() + " would fail: "
-                        + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
-            }
+        if (!orders.isEmpty()) {
+            var earlier = Pauses.in(cluster);
+            orders.forEach(order -> give(order, cluster));
+            pauses.addAll(Pauses.in(cluster).since(earlier));
         }
         if (!cluster.scripts().isEmpty()) {
             remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
@@ -103,23 +102,29 @@ public final class ChangePreview {
         return new RehearsedChanges(old, causes, failures, before, cluster);
     }
 
+    private void give(Plan.Step order, Rehearsal cluster) {
+        if (cluster.order(eventOf(order, next)).orElse(null) instanceof RgReply.Ended ended
+                && ended.result() != ServiceResult.SUCCESS) {
+            remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "
+                    + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
+        }
+        if (order.action() == Plan.Action.HANDS_OFF || order.action() == Plan.Action.HANDS_ON) {
+            cluster.recordKeepers();
+        }
+        // The order itself succeeds even if the daemons could not stop under the services.
+        if (order.action() == Plan.Action.HANDS_OFF && cluster.order(new ServicesEvent.Ordered(0,
+                new ServiceOrder.CheckSettled(next.version()))).orElse(null) instanceof RgReply.Ended settled
+                && settled.result() == ServiceResult.WARNING) {
+            remarks.add(settled.why());
+        }
+    }
+
     private static ServicesEvent eventOf(Plan.Step step, ServiceConfiguration configuration) {
-        var service = ServiceName.parse(step.service());
         int node = configuration.nodes().entrySet().stream().filter(one -> one.getValue().equals(step.node()))
                 .mapToInt(Map.Entry::getKey).findFirst().orElse(0);
-        Function<ServiceRequest, ServicesEvent> act = request -> new ServicesEvent.Asked(0,
-                new RgRequest.Act(request, service, node, request == ServiceRequest.ENABLE && node == 0));
-        return switch (step.action()) {
-            case ENABLE -> act.apply(ServiceRequest.ENABLE);
-            case DISABLE -> act.apply(ServiceRequest.DISABLE);
-            case STOP -> act.apply(ServiceRequest.STOP_USER);
-            case RESTART -> act.apply(ServiceRequest.RESTART);
-            case RELOCATE -> act.apply(ServiceRequest.RELOCATE);
-            case MIGRATE -> act.apply(ServiceRequest.MIGRATE);
-            case UNFREEZE -> act.apply(ServiceRequest.UNFREEZE);
-            case BAN -> new ServicesEvent.Ordered(0, new ServiceOrder.Ban(service, node, 0));
-            case UNBAN -> new ServicesEvent.Ordered(0, new ServiceOrder.LiftBan(service, node));
-            case MAINTENANCE_ON, MAINTENANCE_OFF -> throw new IllegalArgumentException("maintenance is an update");
+        return switch (step.message(node)) {
+            case Plan.Message.Request(var act) -> new ServicesEvent.Asked(0, act);
+            case Plan.Message.Order(var order) -> new ServicesEvent.Ordered(0, order);
         };
     }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
 import org.quorate.agents.OcfFolder;
-import org.quorate.api.rgmanager.RgReply;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
@@ -14,6 +13,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Preview;
 import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.Cbor;
 
@@ -30,7 +30,7 @@ public final class InstalledServiceModel implements ServiceModel {
     }
 
     @Override
-    public RgReply.Effect effect(Origin origin, List<Plan.Step> orders, Paths paths)
+    public Preview effect(Origin origin, List<Plan.Step> orders, Paths paths)
             throws IOException, InterruptedException {
         var rules = rules(origin, paths);
         return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state(origin),

@@ -5,6 +5,7 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +16,8 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.whatif.Remark;
 
 /**
@@ -22,7 +25,7 @@ import org.quorate.whatif.Remark;
  *
  * @param owner    empty unless it runs, and for instances without a primary
  * @param node     the node id of its owner, or else of its first instance; 0 if nothing of it runs
- * @param obstacle empty if it runs or is disabled
+ * @param obstacle empty if it is disabled, or runs under a manager
  */
 record Position(boolean runs, String owner, List<String> instances, int node, Optional<Remark> obstacle,
         String detail) {
@@ -42,6 +45,22 @@ record Position(boolean runs, String owner, List<String> instances, int node, Op
         cluster.ask(new RgRequest.ServicesQuery(), RgReply.Services.class).services().forEach(record ->
                 all.put(record.name(), of(record, instances.getOrDefault(record.name(), List.of()), cluster)));
         return all;
+    }
+
+    /** The same with the parts of the service among those that run {@linkplain Rehearsal#unattended unattended}. */
+    Position with(ServiceName service, SortedMap<ServiceName, Integer> unattended, ServiceConfiguration configuration) {
+        var left = configuration.nodes().keySet().stream()
+                .filter(id -> unattended.containsKey(ReplicatedServices.instance(service, id))).toList();
+        var all = configuration.nodes().entrySet().stream()
+                .filter(one -> left.contains(one.getKey()) || instances.contains(one.getValue()))
+                .map(Map.Entry::getValue).toList();
+        if (!runs && unattended.containsKey(service)) {
+            int id = unattended.get(service);
+            return new Position(true, configuration.nameOf(id), all, id, Optional.of(Remark.HANDS_OFF), "");
+        } else if (!runs && !left.isEmpty() && configuration.replicated().isOwnerless(service)) {
+            return new Position(true, "", all, left.getFirst(), Optional.of(Remark.HANDS_OFF), "");
+        }
+        return new Position(runs, owner, all, node, obstacle, detail);
     }
 
     boolean isDisabled() {

@@ -53,12 +53,20 @@ final class Rehearsal {
     private final StandInMembership membership;
     private final StandInLocks locks;
     private final StandInAgents agents;
+    private final StandInReaders readers;
+    /** The services and instances that rgmanager left running when it ended, with their nodes. */
+    private final SortedMap<ServiceName, Integer> leftByDaemons = new TreeMap<>();
     private ServiceConfiguration configuration;
     /** Replaces the managers' reports until they have agreed on {@link #start}. */
     private UnaryOperator<GroupMessage.Report> seed = UnaryOperator.identity();
     /** The number of records written so far. */
     private long writes;
     private Optional<RgReply> reply = Optional.empty();
+    /** The keepers that each epoch names, and those that a core has last asked for. */
+    private Keepers keepers = Keepers.NONE;
+    private Keepers wantedKeepers = Keepers.NONE;
+    /** The values that {@link #readers} last found due. */
+    private List<NodeAttribute> lastReaders = List.of();
     /** The stops and starts of whole services and instances, in their order. The agent of a root may never be run. */
     private final List<Transition> transitions = new ArrayList<>();
     /** The cores' reason for the first stop or migration of each service or instance. */
@@ -76,6 +84,7 @@ final class Rehearsal {
         membership = new StandInMembership(state);
         locks = new StandInLocks(() -> membership.hasVictims() && timing.isMasteredByVictim());
         agents = new StandInAgents(state);
+        readers = StandInReaders.of(configuration, state);
         start.records().stream().map(VersionedRecord::record).filter(record -> record.holder() != 0)
                 .filter(record -> membership.isMember(record.holder()) || state.victims().contains(record.holder()))
                 .forEach(this::hold);
@@ -140,6 +149,15 @@ final class Rehearsal {
         return reply;
     }
 
+    /** Names the keepers, so that stored values can change. That costs an epoch, and only reservations wait for it. */
+    void recordKeepers() {
+        if (!keepers.equals(wantedKeepers)) {
+            keepers = wantedKeepers;
+            installEpoch();
+            settle();
+        }
+    }
+
     boolean isHandsOff(int node) {
         return handsOff.contains(node);
     }
@@ -180,10 +198,19 @@ final class Rehearsal {
         return of.replicated().all().stream().flatMap(service -> of.replicated().promoted(service).stream());
     }
 
-    /** A node stops its services and leaves. */
+    /** A node stops its services, leaves, and is switched off. */
     void leave(int node) {
+        stopDaemons(node);
+        leftByDaemons.values().removeAll(List.of(node));
+    }
+
+    /** The same, but the machine stays on. */
+    void stopDaemons(int node) {
         tell(node, new ServicesEvent.EndAsked());
         settle();
+        if (cores.containsKey(node)) {
+            cores.get(node).leftRunning().forEach(unit -> leftByDaemons.put(unit, node));
+        }
         cores.remove(node);
         membership.remove(node);
         locks.dropAll(node);
@@ -205,6 +232,22 @@ final class Rehearsal {
             locks.thaw();
         }
         settle();
+    }
+
+    /** These nodes fail, unless they have left, and the others lose quorum. No manager answers queries afterwards. */
+    void loseQuorum(List<Integer> nodes) {
+        nodes.stream().filter(membership::isMember).forEach(membership::fail);
+        nodes.forEach(cores::remove);
+        membership.loseQuorum();
+        installEpoch();
+        settle();
+    }
+
+    /** The services and instances that run on hands-off nodes whose managers do not attend to them, with the nodes. */
+    SortedMap<ServiceName, Integer> unattended() {
+        var all = new TreeMap<>(leftByDaemons);
+        cores.forEach((node, core) -> core.leftRunning().forEach(unit -> all.put(unit, node)));
+        return all;
     }
 
     /** The answer of a manager to a query; there must be one. */
@@ -237,8 +280,7 @@ final class Rehearsal {
 
     private void installEpoch() {
         var epoch = membership.nextEpoch(configuration);
-        // The stand-in agents store nothing, so a rehearsal needs no new keepers.
-        tellAll(new ServicesEvent.KeepersRecorded(epoch.number(), Keepers.NONE));
+        tellAll(new ServicesEvent.KeepersRecorded(epoch.number(), keepers));
         tellAll(new ServicesEvent.EpochInstalled(epoch));
     }
 
@@ -246,11 +288,26 @@ final class Rehearsal {
         for (int rests = 0; rests < MOST_RESTS; rests++) {
             long before = writes;
             time.runUntil(time.now().plus(REST));
-            if (writes == before) {
+            if (writes == before && !reassignReaders()) {
                 return;
             }
         }
         throw new IllegalStateException("the services do not come to rest");
+    }
+
+    /** Returns whether an attribute has changed. */
+    private boolean reassignReaders() {
+        if (readers.kept().isEmpty()) {
+            return false;
+        }
+        var due = readers.due(configuration, snapshot());
+        // A manager without quorum refuses the write, and is not asked again.
+        if (due.equals(lastReaders)) {
+            return false;
+        }
+        lastReaders = due;
+        due.forEach(value -> tell(value.node(), new ServicesEvent.AgentAsked(0, Optional.of(value))));
+        return !due.isEmpty();
     }
 
     private void tellAll(ServicesEvent event) {
@@ -291,7 +348,7 @@ final class Rehearsal {
                 soon(node, new ServicesEvent.ScriptEnded(number, 0));
             }
             case ServicesEffect.StoreAttributes(var copy) -> soon(node, new ServicesEvent.AttributesWritten(copy));
-            case ServicesEffect.RecordKeepers _ -> { /* see installEpoch */ }
+            case ServicesEffect.RecordKeepers(_, var wanted) -> wantedKeepers = wanted;
             case ServicesEffect.WakeAt(_, ServicesEvent.CheckDue _),
                     ServicesEffect.WakeAt(_, ServicesEvent.WatchDue _) -> { /* routine checks would all pass */ }
             case ServicesEffect.WakeAt(var when, var event) -> time.at(when, () -> tell(node, event));

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
@@ -76,7 +78,8 @@ public final class ServiceForecast {
                 scripts.addAll(end.scripts());
             }
         } else {
-            runs.add(_ -> Position.down(Remark.NO_QUORUM));
+            var unattended = unattendedWithoutQuorum(loss);
+            runs.add(service -> Position.down(Remark.NO_QUORUM).with(service, unattended, configuration));
         }
         return before.keySet().stream()
                 .map(service -> outcome(service, runs.stream().map(run -> run.apply(service)).toList(), scripts))
@@ -89,11 +92,33 @@ public final class ServiceForecast {
         var cluster = new Rehearsal(configuration, state, variation);
         failures.plantIn(cluster);
         if (loss.clean()) {
-            lost.forEach(cluster::leave);
+            leave(loss, cluster);
         } else {
             cluster.lose(lost, variation % 2 == 0 ? fenced : fenced.reversed());
         }
-        return new End(Position.allIn(cluster), cluster.scripts());
+        var positions = Position.allIn(cluster);
+        var unattended = cluster.unattended();
+        if (!unattended.isEmpty()) {
+            positions.replaceAll((service, end) -> end.with(service, unattended, configuration));
+        }
+        return new End(positions, cluster.scripts());
+    }
+
+    private void leave(ServiceModel.Loss loss, Rehearsal cluster) {
+        ids(loss.nodes()).forEach(loss.daemonsOnly() ? cluster::stopDaemons : cluster::leave);
+    }
+
+    /** Only a reservation lets anything run without quorum, so a state without one needs no rehearsal. */
+    private SortedMap<ServiceName, Integer> unattendedWithoutQuorum(ServiceModel.Loss loss) {
+        if (state.attributes().stream().noneMatch(Reservations::isOne)) {
+            return Collections.emptySortedMap();
+        }
+        var cluster = new Rehearsal(configuration, state, 0);
+        if (loss.clean()) {
+            leave(loss, cluster);
+        }
+        cluster.loseQuorum(ids(loss.nodes()));
+        return cluster.unattended();
     }
 
     /** The unrelated services of one failed node are all placed at one moment, whatever the timing. */

@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 
-/** The members and victims of a rehearsal, as cmand would report them. Quorum always holds. */
+/** The members and victims of a rehearsal, as cmand would report them. Quorum holds until it is lost. */
 final class StandInMembership {
     /** The number of each manager's joining, by node id. */
     private final SortedMap<Integer, Long> managers = new TreeMap<>();
@@ -23,6 +23,7 @@ final class StandInMembership {
     private final SortedSet<Integer> victims = new TreeSet<>();
     private long joinings;
     private long epoch;
+    private boolean quorate = true;
 
     StandInMembership(ManagerSnapshot state) {
         state.managers().forEach(this::join);
@@ -54,6 +55,10 @@ final class StandInMembership {
         victims.remove(node);
     }
 
+    void loseQuorum() {
+        quorate = false;
+    }
+
     SortedMap<Integer, Long> managers() {
         return managers;
     }
@@ -67,7 +72,7 @@ final class StandInMembership {
     }
 
     Epoch nextEpoch(ServiceConfiguration configuration) {
-        return new Epoch(++epoch, members.stream().map(node -> member(node, configuration)).toList(), true, 1,
+        return new Epoch(++epoch, members.stream().map(node -> member(node, configuration)).toList(), quorate, 1,
                 members.size(), List.of(), List.of(), victims.stream()
                         .map(node -> new Victim(new NodeId(node), new NodeName(configuration.nameOf(node)), 1))
                         .toList());

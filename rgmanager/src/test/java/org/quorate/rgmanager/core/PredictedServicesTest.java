@@ -219,6 +219,18 @@ class PredictedServicesTest {
         assertThat(outcome.instances()).hasSize(2).doesNotContain(lost);
     }
 
+    @ParameterizedTest
+    @CsvSource({"readable-pg, n2, moves n1; stays n1", "readable-pg, n1, stays n2; moves n2",
+        "other, n2, stops NO_NODE; stays n1"})
+    void readersFallBackToThePrimary(String attribute, String lost, String expected) throws IOException {
+        start(4, 2, false, services("require=" + attribute) + DB);
+        cluster.act(ServiceRequest.RELOCATE, "db", 1);
+        cluster.world.databases.write(cluster.world.node(2), NodeAttribute.of(2, attribute, false, Optional.of("1")),
+                _ -> { });
+        cluster.pass(20);
+        assertThat(words(predict(lossOf(lost), Optional.empty()))).isEqualTo(expected);
+    }
+
     @Test
     void theSnapshotHasNoTextOfAnAgent() {
         start(4, 3, false, services("require=needed"));

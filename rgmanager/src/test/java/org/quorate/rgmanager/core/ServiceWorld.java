@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.whatif.ChangePreview;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Preview;
 import org.quorate.wire.Cbor;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
@@ -100,7 +101,7 @@ final class ServiceWorld {
         return preview(Optional.of(next), List.of(), Map.of()).services();
     }
 
-    RgReply.Effect preview(Optional<ServiceConfiguration> next, List<Plan.Step> orders,
+    Preview preview(Optional<ServiceConfiguration> next, List<Plan.Step> orders,
             Map<String, List<String>> lacking) {
         return ChangePreview.of(world.configuration(), snapshotIn(ask(new RgRequest.SnapshotQuery())), next, orders,
                 lacking);

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.time.Clock;
+import org.quorate.whatif.Plan;
 
 /**
  * Restarts the instances of a service one at a time, the primary last. Each step waits until the service is as
@@ -36,8 +36,8 @@ public record RollingRestart(String program, String service, Status status, Requ
     /** Asks rgmanager, and tells the user. */
     @FunctionalInterface
     public interface Requests {
-        /** Returns the exit status; an empty node leaves the choice to rgmanager. */
-        int ask(ServiceRequest request, String node);
+        /** Takes a step, which restarts an instance or switches over. Returns the exit status. */
+        int take(Plan.Step step);
     }
 
     /** A step has failed, and has said why. */
@@ -51,20 +51,24 @@ public record RollingRestart(String program, String service, Status status, Requ
         }
     }
 
+    /** The steps that {@link #run} takes from this status, unless a replica's settings wait for the primary. */
+    public static List<Plan.Step> steps(String service, ClusterStatus now) {
+        var before = running(service, now);
+        return Stream.concat(restarts(before, false).stream(), ofPrimary(before, false).stream()).toList();
+    }
+
     /** Returns the exit status. */
     public int run() throws IOException {
-        var before = running(status.read());
+        var before = running(service, status.read());
         if (before.isEmpty()) {
             err.println(program + ": " + service + " has no running instances to restart in turn");
             return 1;
         }
-        var replicas = before.stream().filter(one -> !one.role().equals("primary")).map(ClusterStatus.Instance::node)
-                .toList();
         try {
-            restart(replicas, before);
-            for (var primary : before.stream().filter(one -> one.role().equals("primary")).toList()) {
-                restartPrimary(primary.node(), replicas, before);
-            }
+            var ofReplicas = restarts(before, false);
+            take(ofReplicas, before);
+            var waiting = waitingForRestart(service, status.read());
+            take(ofPrimary(before, ofReplicas.stream().map(Plan.Step::node).anyMatch(waiting::contains)), before);
             return 0;
         } catch (Stopped stopped) {
             err.println(program + ": the rolling restart of " + service + " has stopped; the other instances run on");
@@ -72,34 +76,37 @@ public record RollingRestart(String program, String service, Status status, Requ
         }
     }
 
-    private void restartPrimary(String primary, List<String> replicas, List<ClusterStatus.Instance> before)
-            throws IOException, Stopped {
-        if (replicas.stream().anyMatch(waitingForRestart(status.read())::contains)) {
+    private static List<Plan.Step> ofPrimary(List<ClusterStatus.Instance> before, boolean replicasWait) {
+        var primary = restarts(before, true);
+        if (primary.isEmpty()) {
+            return primary;
+        } else if (replicasWait) {
             // PostgreSQL lets a replica lower some settings only after its primary has.
-            restart(List.of(primary), before);
-            restart(replicas, before);
-            return;
+            return Stream.concat(primary.stream(), restarts(before, false).stream()).toList();
         }
-        if (before.stream().anyMatch(ClusterStatus.Instance::canTakeOver)) {
-            step(ServiceRequest.RELOCATE, "", before);
-        }
-        restart(List.of(primary), before);
+        return before.stream().noneMatch(ClusterStatus.Instance::canTakeOver) ? primary : Stream.concat(
+                Stream.of(new Plan.Step(Plan.Action.RELOCATE, primary.getFirst().service(), "")), primary.stream())
+                .toList();
     }
 
-    private void restart(List<String> nodes, List<ClusterStatus.Instance> before) throws IOException, Stopped {
-        for (String node : nodes) {
-            step(ServiceRequest.RESTART, node, before);
+    private static List<Plan.Step> restarts(List<ClusterStatus.Instance> instances, boolean primary) {
+        return instances.stream().filter(one -> one.role().equals("primary") == primary)
+                .map(one -> new Plan.Step(Plan.Action.RESTART, one.service(), one.node())).toList();
+    }
+
+    private void take(List<Plan.Step> steps, List<ClusterStatus.Instance> before) throws IOException, Stopped {
+        for (var step : steps) {
+            take(step, before);
         }
     }
 
-    private void step(ServiceRequest request, String node, List<ClusterStatus.Instance> before)
-            throws IOException, Stopped {
-        int exitStatus = requests.ask(request, node);
+    private void take(Plan.Step step, List<ClusterStatus.Instance> before) throws IOException, Stopped {
+        int exitStatus = requests.take(step);
         if (exitStatus != 0) {
             throw new Stopped(exitStatus);
         }
         var deadline = Clock.MONOTONIC.now().plus(patience);
-        for (var now = status.read(); !hasRecovered(before, running(now)); now = status.read()) {
+        for (var now = status.read(); !hasRecovered(before, running(service, now)); now = status.read()) {
             var rows = now.instances().stream().filter(one -> one.service().equals(service)).toList();
             if (!Clock.MONOTONIC.now().isBefore(deadline) || rows.stream().anyMatch(one -> one.state().equals("failed")
                     && before.stream().anyMatch(old -> old.node().equals(one.node())))) {
@@ -118,12 +125,13 @@ public record RollingRestart(String program, String service, Status status, Requ
                 .allMatch(test -> now.stream().filter(test).count() >= before.stream().filter(test).count());
     }
 
-    private List<ClusterStatus.Instance> running(ClusterStatus now) {
+    private static List<ClusterStatus.Instance> running(String service, ClusterStatus now) {
         return now.instances().stream().filter(one -> one.service().equals(service) && RUNNING.contains(one.state()))
                 .toList();
     }
 
-    private List<String> waitingForRestart(ClusterStatus now) {
+    /** The nodes whose instances have settings that need a restart. */
+    public static List<String> waitingForRestart(String service, ClusterStatus now) {
         return now.evidence().findings().stream().filter(one -> one.kind().equals(ProblemKind.RESTART_PENDING.text())
                 && one.subject().equals(service)).map(one -> one.names().get(1)).toList();
     }

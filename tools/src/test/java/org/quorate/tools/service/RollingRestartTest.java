@@ -10,12 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
+import org.quorate.whatif.Plan;
 
 class RollingRestartTest {
     private static final String SERVICE = "service:db";
@@ -37,14 +38,26 @@ class RollingRestartTest {
         """)
     void restartsOneAtATime(String states, String trouble, String requests, int exit, String because)
             throws IOException {
-        var restart = new RollingRestart("clusvcadm", SERVICE, () -> status(states, trouble), (request, node) -> {
-            asked.add((request == ServiceRequest.RESTART ? "R" : "r") + node);
+        var restart = new RollingRestart("clusvcadm", SERVICE, () -> status(states, trouble), step -> {
+            asked.add(inShort(step));
             return trouble.equals("refused") ? 5 : 0;
         }, new PrintStream(err, true, UTF_8), Duration.ZERO);
 
         assertThat(restart.run()).isEqualTo(exit);
         assertThat(String.join(" ", asked)).isEqualTo(requests);
         assertThat(err.size() > 0).isEqualTo(exit != 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"primary replica replica, R2 R3 r R1", "replica primary stopped, R1 r R2",
+        "primary stopped stopped, R1", "started started started, R1 R2 R3", "stopped stopped stopped, ''"})
+    void theStepsForThePredictorHaveTheSwitchover(String states, String steps) {
+        assertThat(RollingRestart.steps(SERVICE, status(states, "-")).stream().map(RollingRestartTest::inShort)
+                .collect(Collectors.joining(" "))).isEqualTo(steps);
+    }
+
+    private static String inShort(Plan.Step step) {
+        return (step.action() == Plan.Action.RESTART ? "R" : "r") + step.node();
     }
 
     private ClusterStatus status(String states, String trouble) {

@@ -58,6 +58,11 @@ public final class AttributeNames {
         return "lag-" + resource;
     }
 
+    /** True on the replicas that may serve readers, and on the primary while there is none. */
+    public static String readable(String resource) {
+        return "readable-" + resource;
+    }
+
     /** What an agent has found that {@code quorate check} should show. */
     public static String findings(String resource) {
         return "findings-" + resource;

@@ -74,11 +74,34 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
         return Effect.of(predictor().preview(new Plan(new byte[0], orders)), config);
     }
 
-    /** The effect if these nodes leave in order, or else fail at once. */
-    public Effect effectOfLoss(List<String> nodes, boolean clean) {
-        var question = new Question(List.of(new Scenario(nodes, false, clean)), new byte[0], false, false);
+    /** The orders as one change, which gives them in turn. */
+    public PlannedChange planned(List<Plan.Step> steps) {
+        return PlannedChange.of(effectOf(steps), progress -> {
+            for (var step : steps) {
+                orders().take(step, progress);
+            }
+        });
+    }
+
+    /** For the orders to this node's rgmanager. */
+    public Orders orders() {
+        return new Orders(paths, config);
+    }
+
+    /** The effect if this node fails. */
+    public Effect effectOfFailure(String node) {
+        var question = new Question(List.of(new Scenario(List.of(node), false, false)), new byte[0], false, false);
         try {
             return Effect.of(predictor().ask(question).predictions().getFirst());
+        } catch (IOException unanswered) {
+            return Effect.unknown(unanswered.getMessage());
+        }
+    }
+
+    /** The effect if the daemons of these nodes stop. */
+    public Effect effectOfStop(List<String> nodes) {
+        try {
+            return Effect.of(predictor().ofStop(nodes));
         } catch (IOException unanswered) {
             return Effect.unknown(unanswered.getMessage());
         }

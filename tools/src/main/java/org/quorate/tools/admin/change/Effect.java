@@ -1,8 +1,8 @@
 package org.quorate.tools.admin.change;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.cli.ShortList;
@@ -12,6 +12,7 @@ import org.quorate.tools.admin.whatif.PredictionReport;
 import org.quorate.whatif.Fate;
 import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.Supervision;
 
 /**
  * What a change is predicted to do.
@@ -43,13 +44,18 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         if (!preview.unknown().isEmpty()) {
             return new Names(config.root()).services().isEmpty() ? NONE : unknown(preview.unknown());
         }
+        var pauses = preview.pauses().stream().collect(Collectors.groupingBy(Supervision::service));
         return new Effect(preview.remarks().stream().map(remark -> "Note: " + remark).toList(), preview.services()
-                .stream().filter(change -> change.kind() != ServiceChange.Kind.UNTOUCHED)
-                .map(change -> new Service(change.service().text(), change.interrupts(), Preview.strands(change),
-                        lines(change, config))).toList(), List.of());
+                .stream().map(change -> new Service(change.service().text(), change.interrupts(),
+                        Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
+                                .map(Supervision::line), lines(change, config).stream()).toList()))
+                .filter(service -> !service.lines().isEmpty()).toList(), List.of());
     }
 
     private static List<String> lines(ServiceChange change, ClusterConfig config) {
+        if (change.kind() == ServiceChange.Kind.UNTOUCHED) {
+            return List.of();
+        }
         return change.owner() == 0 && change.kind() == ServiceChange.Kind.RESTARTED
                 ? List.of(change.service() + ": " + change.why())
                 : change.lines(id -> config.node(id).map(NodeConfig::name).orElse("node " + id));
@@ -62,9 +68,9 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 + " votes present and " + votes.needed() + " needed";
         var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
                 prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
-                                || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS))
-                        .map(one -> new Service(one.service(), !one.is(Fate.STARTS), one.goesDown(),
-                                List.of(PredictionReport.line(one)))).toList(),
+                                || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.isUnattended())
+                        .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
+                                one.goesDown(), List.of(PredictionReport.line(one)))).toList(),
                 prediction.verdict().equals("unknown") ? List.of("the effect on some services is unknown") : List.of());
         return votes.quorate() ? effect.noting("Afterwards " + quorum + ".") : effect.risking(quorum);
     }
@@ -95,11 +101,6 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
                 one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks);
-    }
-
-    /** The same without these services. */
-    public Effect except(Collection<String> untouched) {
-        return new Effect(notes, services.stream().filter(one -> !untouched.contains(one.name())).toList(), risks);
     }
 
     /** All reasons for which the change needs {@code --force}. */

@@ -2,45 +2,52 @@ package org.quorate.tools.admin.change;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Duration;
+import java.util.Optional;
 import org.quorate.api.rgmanager.OrderClient;
-import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.system.Paths;
-import org.quorate.tools.cli.WaitReporter;
-import org.quorate.tools.service.ServiceWait;
-import org.quorate.wire.FrameClient;
-import org.quorate.wire.Hello;
+import org.quorate.tools.service.ServiceCall;
+import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
 
 /** Requests and orders to this node's rgmanager. One that does not succeed is an {@link IOException}. */
-public record Orders(Paths paths) {
-    /** A service takes as long to start as its agents like. */
-    private static final Duration END = Duration.ofDays(1);
-
+public record Orders(Paths paths, ClusterConfig config) {
     /**
-     * Makes a request, and says meanwhile what it waits for.
+     * Takes a step as it was predicted, and says meanwhile what it waits for.
      *
-     * @param node a node id, or 0 to let the cluster choose
+     * @return the node on which the service then runs, if rgmanager names one
      */
-    public RgReply.Ended ask(ServiceRequest request, ServiceName service, int node, PrintWriter progress)
-            throws IOException {
-        var act = new RgRequest.Act(request, service, node, request == ServiceRequest.ENABLE && node == 0);
-        RgReply reply;
-        try (var rgmanager = FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL,
-                        Hello.of(ActiveConfig.PROGRAM), FrameClient.Listener.none());
-                var _ = WaitReporter.start(ActiveConfig.PROGRAM, System.err,
-                        () -> ServiceWait.reason(paths, service))) {
-            reply = rgmanager.call(act, END);
-        } catch (IOException | RefusedException missing) {
+    public Optional<String> take(Plan.Step step, PrintWriter progress) throws IOException {
+        switch (step.message(config.node(step.node()).map(NodeConfig::id).orElse(0))) {
+            case Plan.Message.Request(var act) -> {
+                return config.node(ask(act, progress).owner()).map(NodeConfig::name);
+            }
+            case Plan.Message.Order(var order) -> {
+                give(order, progress);
+                return Optional.empty();
+            }
+        }
+    }
+
+    private RgReply.Ended ask(RgRequest.Act act, PrintWriter progress) throws IOException {
+        ServiceCall call;
+        try {
+            call = new ServiceCall(paths, ActiveConfig.PROGRAM);
+        } catch (IOException missing) {
             throw silent(missing);
         }
-        var ended = succeeded((RgReply.Ended) reply);
-        if (!ended.why().isEmpty() && (request == ServiceRequest.DISABLE || request == ServiceRequest.FREEZE)) {
+        RgReply.Ended ended;
+        try (call) {
+            ended = call.ask(act, System.err);
+        } catch (IOException gone) {
+            throw new IOException("rgmanager took the request and gave no result; 'quorate status' shows whether it"
+                    + " was carried out", gone);
+        }
+        if (!succeeded(ended).why().isEmpty() && ServiceCall.isStored(act.request())) {
             progress.println("Warning: " + ended.why());
         }
         return ended;

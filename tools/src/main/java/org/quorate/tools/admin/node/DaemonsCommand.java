@@ -93,13 +93,8 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             var leaving = targets.reached().stream().filter(status::has).toList();
             var effect = Effect.NONE.noting("The cluster software stops on " + String.join(", ", targets.reached())
                     + ", until 'quorate start' or the next boot.");
-            var paused = status.services().stream().filter(one -> one.frozen() && status.isHandsOff(one.owner()))
-                    .map(ClusterStatus.Service::name).toList();
-            if (!paused.isEmpty()) {
-                effect = effect.noting("The services of paused nodes keep running.");
-            }
             if (status.quorum().quorate() && !leaving.isEmpty()) {
-                var loss = ActiveConfig.read(paths).effectOfLoss(leaving, true).except(paused);
+                var loss = ActiveConfig.read(paths).effectOfStop(leaving);
                 effect = effect.and(targets.all() ? new Effect(List.of(), loss.services(), List.of())
                         .meaningToStop(_ -> true) : loss);
             } else if (!status.member() && !targets.all() && targets.members().stream().anyMatch(

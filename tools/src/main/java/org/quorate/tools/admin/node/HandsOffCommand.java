@@ -1,14 +1,12 @@
 package org.quorate.tools.admin.node;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
-import org.quorate.tools.admin.change.Effect;
-import org.quorate.tools.admin.change.Orders;
-import org.quorate.tools.admin.change.PlannedChange;
+import org.quorate.whatif.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -49,13 +47,12 @@ public sealed class HandsOffCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         return options.run(paths -> {
             var active = ActiveConfig.read(paths);
-            int id = node.isPresent() ? active.node(node.get()).id() : 0;
+            if (node.isPresent()) {
+                active.node(node.get());
+            }
             active.quorateStatus();
-            var effect = Effect.NONE.noting("The services of " + node.orElse("all nodes") + (pauses
-                    ? " keep running, but nothing checks them or takes them over until 'quorate resume'."
-                    : " are checked and recovered again."));
-            return PlannedChange.of(effect, progress -> new Orders(paths).give(
-                    pauses ? new ServiceOrder.HandsOff(id) : new ServiceOrder.HandsOn(id, false), progress));
+            return active.planned(List.of(new Plan.Step(pauses ? Plan.Action.HANDS_OFF : Plan.Action.HANDS_ON, "",
+                    node.orElse(""))));
         });
     }
 }

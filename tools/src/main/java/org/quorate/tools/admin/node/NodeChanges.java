@@ -82,7 +82,7 @@ final class NodeChanges {
         if (!unreached.isEmpty() && status.has(node)) {
             throw new IOException(unreached.getFirst());
         }
-        var effect = status.has(node) ? change.ofFile().and(active.effectOfLoss(List.of(node), true))
+        var effect = status.has(node) ? change.ofFile().and(active.effectOfStop(List.of(node)))
                 : change.ofFile();
         effect = unreached.isEmpty() ? effect.noting(node + " stops, and loses the key and the cluster's records.")
                 : effect.risking(node + " cannot be reached, and must never boot with its old files");
@@ -100,7 +100,7 @@ final class NodeChanges {
     PlannedChange fence(String node) throws IOException {
         requireOther(node);
         var effect = Effect.NONE.noting(node + " is fenced without a shutdown.");
-        return PlannedChange.of(status.has(node) ? effect.and(active.effectOfLoss(List.of(node), false)) : effect,
+        return PlannedChange.of(status.has(node) ? effect.and(active.effectOfFailure(node)) : effect,
                 _ -> {
                     if (new FenceNode(LocalAgents.begin(ActiveConfig.PROGRAM), System.err, System.err)
                             .run(List.of(node)) != 0) {

@@ -131,10 +131,7 @@ public final class ServiceCommand {
             @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
             @Option(names = {"-k", "--keep-bans"}, description = "Only forget the failures.") boolean keepBans)
             throws IOException, InterruptedException {
-        return options.run(paths -> {
-            var orders = new ServiceOrders(paths, service);
-            return keepBans ? orders.forgetFailures(node) : orders.forgetFailures(node).then(orders.liftBans(node));
-        });
+        return options.run(paths -> new ServiceOrders(paths, service).clear(node, keepBans));
     }
 
     @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")

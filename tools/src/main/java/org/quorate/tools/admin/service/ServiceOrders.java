@@ -3,13 +3,12 @@ package org.quorate.tools.admin.service;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.RgReply;
+import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -36,24 +35,24 @@ final class ServiceOrders {
         active = ActiveConfig.read(paths);
         name = Names.nameOf(active.names().service(service));
         status = active.quorateStatus();
-        orders = new Orders(paths);
+        orders = active.orders();
     }
 
     PlannedChange start(Optional<String> node) throws IOException {
-        int id = idOf(node);
+        var step = step(Plan.Action.ENABLE, node);
         if (isIn("started")) {
             return node.isPresent() ? move(node) : PlannedChange.none(name + " is started already.");
         }
-        return PlannedChange.of(effectOf(Plan.Action.ENABLE, node),
-                progress -> tellOwner(orders.ask(ServiceRequest.ENABLE, name, id, progress), progress));
+        return PlannedChange.of(effectOf(step), progress -> tellOwner(orders.take(step, progress), progress));
     }
 
     /** The order is given also to a disabled service, since its recovery policy may have disabled it. */
     PlannedChange stop() throws IOException {
         boolean runs = !isIn("disabled");
-        var order = new PlannedChange(runs ? effectOf(Plan.Action.DISABLE, Optional.empty())
-                .meaningToStop(name.text()::equals) : Effect.NONE, runs, runs, progress -> {
-                    orders.ask(ServiceRequest.DISABLE, name, 0, progress);
+        var step = step(Plan.Action.DISABLE, Optional.empty());
+        var order = new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
+                runs, progress -> {
+                    orders.take(step, progress);
                     progress.println(name + " is stopped until 'quorate service start'.");
                 });
         if (active.config().rm().keepOrders()) {
@@ -69,18 +68,18 @@ final class ServiceOrders {
     }
 
     PlannedChange move(Optional<String> node) throws IOException {
-        int id = idOf(node);
+        boolean migrates = name.type().equals("vm") && node.isPresent() && isIn("started");
+        var step = step(migrates ? Plan.Action.MIGRATE : Plan.Action.RELOCATE, node);
         if (isIn("started") && node.equals(record().map(ClusterStatus.Service::owner))) {
             return PlannedChange.none(name + " runs on " + node.orElseThrow() + " already.");
         }
         if (isIn("disabled")) {
             throw new IOException(name + " is stopped; 'quorate service start' takes a node too");
         }
-        boolean migrates = name.type().equals("vm") && node.isPresent() && isIn("started");
-        return PlannedChange.of(effectOf(migrates ? Plan.Action.MIGRATE : Plan.Action.RELOCATE, node), progress -> {
-            var ended = orders.ask(migrates ? ServiceRequest.MIGRATE : ServiceRequest.RELOCATE, name, id, progress);
-            tellOwner(ended, progress);
-            if (id != 0 && ended.owner() != 0 && ended.owner() != id) {
+        return PlannedChange.of(effectOf(step), progress -> {
+            var owner = orders.take(step, progress);
+            tellOwner(owner, progress);
+            if (node.isPresent() && owner.isPresent() && !owner.equals(node)) {
                 throw new IOException(name + " could not start on " + node.orElseThrow() + "; 'quorate service why "
                         + Names.shortName(name.text()) + "' says why");
             }
@@ -89,24 +88,35 @@ final class ServiceOrders {
 
     PlannedChange restart(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
-            return order(ofResource(resource.get(), "restarts, with the resources that are nested in it", true),
-                    new ServiceOrder.RestartResource(name, resource.get()));
+            return ofResource(Plan.Action.RESTART_RESOURCE, resource.get());
         }
-        var instances = status.instances().stream().filter(one -> one.service().equals(name.text())).toList();
-        if (instances.isEmpty()) {
-            return PlannedChange.of(effectOf(Plan.Action.RESTART, Optional.empty()),
-                    progress -> orders.ask(ServiceRequest.RESTART, name, 0, progress));
+        if (instances().isEmpty()) {
+            return active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
-        return PlannedChange.of(active.effectOf(instances.stream().filter(one -> status.has(one.node()))
-                        .map(one -> new Plan.Step(Plan.Action.RESTART, name.text(), one.node())).toList())
-                .noting("The instances restart one at a time, a primary after a switchover."), this::roll);
+        var steps = RollingRestart.steps(name.text(), status);
+        if (steps.isEmpty()) {
+            throw new IOException(name + " has no running instance; 'quorate service why "
+                    + Names.shortName(name.text()) + "' says why");
+        }
+        var effect = Effect.NONE.noting("One step at a time: "
+                + steps.stream().map(ServiceOrders::inWords).collect(Collectors.joining(", ")) + ".");
+        if (steps.stream().anyMatch(step -> step.action() == Plan.Action.RELOCATE)
+                && !RollingRestart.waitingForRestart(name.text(), status).isEmpty()) {
+            effect = effect.noting("If the replicas can apply a setting only after the primary, the primary restarts"
+                    + " without a switchover, and then they restart again.");
+        }
+        return PlannedChange.of(effect.and(active.effectOf(steps)), this::roll);
+    }
+
+    private static String inWords(Plan.Step ofRoll) {
+        return ofRoll.action() == Plan.Action.RELOCATE ? "switch over" : "restart on " + ofRoll.node();
     }
 
     private void roll(PrintWriter progress) throws IOException {
-        int exitStatus = new RollingRestart(ActiveConfig.PROGRAM, name.text(), active::status, (request, node) -> {
-            progress.println(node.isEmpty() ? "Switching over" : "Restarting the instance on " + node);
+        int exitStatus = new RollingRestart(ActiveConfig.PROGRAM, name.text(), active::status, step -> {
+            progress.println("Step: " + inWords(step));
             try {
-                orders.ask(request, name, active.config().node(node).map(NodeConfig::id).orElse(0), progress);
+                orders.take(step, progress);
                 return 0;
             } catch (IOException failed) {
                 progress.println(failed.getMessage());
@@ -120,74 +130,64 @@ final class ServiceOrders {
 
     PlannedChange ban(String node, Duration lasting) throws IOException {
         var order = new ServiceOrder.Ban(name, active.node(node).id(), lasting.toSeconds());
-        return order(effectOf(Plan.Action.BAN, Optional.of(node)).noting(name + " is kept off " + node
+        return PlannedChange.of(effectOf(step(Plan.Action.BAN, Optional.of(node))).noting(name + " is kept off " + node
                 + (lasting.isZero() ? " until 'quorate service clear'." : " for " + lasting.toSeconds() + " s.")),
-                order);
-    }
-
-    PlannedChange liftBans(Optional<String> node) throws IOException {
-        var order = new ServiceOrder.LiftBan(name, idOf(node));
-        return order(effectOf(Plan.Action.UNBAN, node).noting(name + " is no longer banned from "
-                + node.orElse("any node") + "."), order);
+                progress -> orders.give(order, progress));
     }
 
     /** A failed instance gets no further start until its failure is cleared. */
-    PlannedChange forgetFailures(Optional<String> node) throws IOException {
-        idOf(node);
-        var change = order(Effect.NONE.noting("The restarts and failed starts of " + name + " are forgotten."),
-                new ServiceOrder.ResetFailures(name));
-        for (var instance : status.instances()) {
-            if (instance.service().equals(name.text()) && instance.state().equals("failed")
-                    && node.map(instance.node()::equals).orElse(true)) {
-                int id = active.node(instance.node()).id();
-                change = change.then(PlannedChange.of(
-                        Effect.NONE.noting("The failed instance on " + instance.node() + " is tried again."),
-                        progress -> orders.ask(ServiceRequest.CONVALESCE, name, id, progress)));
+    PlannedChange clear(Optional<String> node, boolean keepBans) throws IOException {
+        var steps = new ArrayList<>(List.of(step(Plan.Action.RESET_FAILURES, node)));
+        var asked = Effect.NONE.noting("The restarts and failed starts of " + name + " are forgotten.");
+        for (var instance : instances()) {
+            if (instance.state().equals("failed") && node.map(instance.node()::equals).orElse(true)) {
+                steps.add(step(Plan.Action.CONVALESCE, Optional.of(instance.node())));
+                asked = asked.noting("The failed instance on " + instance.node() + " is tried again.");
             }
         }
-        return change;
+        if (!keepBans) {
+            steps.add(step(Plan.Action.UNBAN, node));
+            asked = asked.noting(name + " is no longer banned from " + node.orElse("any node") + ".");
+        }
+        var change = active.planned(steps);
+        return change.with(asked.and(change.effect()));
     }
 
     PlannedChange pause(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
-            return order(ofResource(resource.get(), "is no longer checked, but stops and starts with its service",
-                    false), new ServiceOrder.SetManaged(name, resource.get(), false));
+            return ofResource(Plan.Action.UNMANAGE, resource.get());
         }
         return isFrozen() ? PlannedChange.none(name + " is paused already.")
-                : PlannedChange.of(Effect.NONE.noting(name + " is frozen: nothing checks it or takes it over."),
-                        progress -> orders.ask(ServiceRequest.FREEZE, name, 0, progress));
+                : active.planned(List.of(step(Plan.Action.FREEZE, Optional.empty())));
     }
 
     PlannedChange resume(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
-            return order(ofResource(resource.get(), "is checked again", false),
-                    new ServiceOrder.SetManaged(name, resource.get(), true));
+            return ofResource(Plan.Action.MANAGE, resource.get());
         }
         return !isFrozen() ? PlannedChange.none(name + " is not paused.")
-                : PlannedChange.of(effectOf(Plan.Action.UNFREEZE, Optional.empty()),
-                        progress -> orders.ask(ServiceRequest.UNFREEZE, name, 0, progress));
+                : active.planned(List.of(step(Plan.Action.UNFREEZE, Optional.empty())));
     }
 
-    private Effect ofResource(String resource, String what, boolean interrupts) throws WrongInput {
+    private PlannedChange ofResource(Plan.Action action, String resource) throws WrongInput {
         new ServiceDrafts(active.draft(), name.text()).use(active.names(), resource);
-        return new Effect(List.of(), List.of(new Effect.Service(name.text(), interrupts, false,
-                List.of(resource + " of " + name + " " + what + "."))), List.of());
+        return active.planned(List.of(new Plan.Step(action, name.text(), "", resource)));
     }
 
-    private PlannedChange order(Effect effect, ServiceOrder order) {
-        return PlannedChange.of(effect, progress -> orders.give(order, progress));
+    private Plan.Step step(Plan.Action action, Optional<String> node) throws WrongInput {
+        return new Plan.Step(action, name.text(), node.isPresent() ? active.node(node.get()).name() : "");
     }
 
-    private Effect effectOf(Plan.Action action, Optional<String> node) {
-        return active.effectOf(List.of(new Plan.Step(action, name.text(), node.orElse(""))));
+    private Effect effectOf(Plan.Step step) {
+        return active.effectOf(List.of(step));
     }
 
-    private void tellOwner(RgReply.Ended ended, PrintWriter progress) {
-        active.config().node(ended.owner()).ifPresent(node -> progress.println(name + " runs on " + node.name() + "."));
+    private void tellOwner(Optional<String> owner, PrintWriter progress) {
+        owner.ifPresent(node -> progress.println(name + " runs on " + node + "."));
     }
 
-    private int idOf(Optional<String> node) throws WrongInput {
-        return node.isPresent() ? active.node(node.get()).id() : 0;
+    private List<ClusterStatus.Instance> instances() {
+        return status.instances().stream().filter(one -> one.service().equals(name.text())).toList();
     }
 
     private Optional<ClusterStatus.Service> record() {

@@ -34,7 +34,7 @@ public record PredictionReport(Prediction prediction) {
         return json ? jsonOf(new Failure("unknown", line)) : forNagios("UNKNOWN: " + line);
     }
 
-    /** The first line stands alone. Services that stay, or are disabled, are listed only with {@code all}. */
+    /** The first line stands alone. Services that simply stay, or are disabled, are listed only with {@code all}. */
     String text(boolean all) {
         var votes = prediction.votes();
         var lines = new ArrayList<String>();
@@ -42,7 +42,8 @@ public record PredictionReport(Prediction prediction) {
         lines.add("Quorum " + (votes.quorate() ? "holds" : "is lost") + ". Votes: " + votes.present() + " present, "
                 + votes.needed() + " needed.");
         prediction.unfenced().forEach(one -> lines.add(one.node() + " is not fenced. " + one.reason()));
-        prediction.services().stream().filter(one -> all || !one.is(Fate.STAYS) && !one.is(Fate.DISABLED))
+        prediction.services().stream().filter(one -> all || one.isUnattended()
+                        || !one.is(Fate.STAYS) && !one.is(Fate.DISABLED))
                 .sorted(Comparator.comparing(one -> !one.goesDown())).forEach(one -> {
                     lines.add(line(one));
                     if (!one.detail().isEmpty()) {
@@ -79,7 +80,10 @@ public record PredictionReport(Prediction prediction) {
 
     private String summary() {
         if (!prediction.votes().quorate()) {
-            return "quorum is lost and all services stop";
+            var unattended = services(Outcome::isUnattended);
+            return unattended.isEmpty() ? "quorum is lost and all services stop"
+                    : "quorum is lost" + named("going down", services(Outcome::goesDown))
+                            + named("running on hands-off nodes", unattended);
         }
         if (prediction.notes().contains(Remark.NO_RGMANAGER.text())) {
             return "quorum holds; the services are unknown";

@@ -44,6 +44,16 @@ class PredictionReportTest {
     }
 
     @Test
+    void namesWhatRunsOnWithoutQuorum() {
+        var paused = new Outcome("service:a", Fate.STAYS.text(), "n2", List.of("n2"), List.of(),
+                Remark.HANDS_OFF.text(), "");
+        var report = new PredictionReport(Prediction.of(new Scenario(List.of("n1"), false, false),
+                new Prediction.Votes(false, 1, 2), List.of(), List.of(paused, outcome("b", Fate.STOPS)), List.of()));
+        assertThat(report.text(false)).startsWith("CRITICAL: without n1, quorum is lost; going down: service:b;"
+                + " running on hands-off nodes: service:a\n").endsWith("service:a stays on n2. Its node is hands-off.");
+    }
+
+    @Test
     void writesAllFieldsAsJson() throws IOException {
         assertThat(report(outcome("网\"", Fate.MOVES, "n2")).json()).isEqualTo("""
                 {"scenario":{"nodes":["n1"],"disk":false,"clean":false},"verdict":"ok",\

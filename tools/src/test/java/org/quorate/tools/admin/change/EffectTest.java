@@ -1,0 +1,55 @@
+package org.quorate.tools.admin.change;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Outcome;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Preview;
+import org.quorate.whatif.Remark;
+import org.quorate.whatif.Scenario;
+import org.quorate.whatif.Supervision;
+
+class EffectTest {
+    private static final ServiceName WEB = ServiceName.parse("web");
+
+    @Test
+    void aPreviewNamesThePausesOfServicesThatRunOn() {
+        var config = ClusterConfig.despiteErrors(ClusterFile.parse("<cluster/>".getBytes(UTF_8)).root().orElseThrow());
+        var preview = new Preview(List.of(), List.of(untouched(WEB), untouched(ServiceName.parse("other"))), List.of(),
+                "", List.of(new Supervision(WEB, Supervision.Part.SERVICE, "", true),
+                        new Supervision(WEB, Supervision.Part.INSTANCE, "n1", true),
+                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)));
+
+        var effect = Effect.of(preview, config);
+
+        assertThat(effect.services()).map(Effect.Service::name).containsExactly("service:web");
+        assertThat(effect.lines()).containsExactly("service:web is paused: nothing checks it or takes it over.",
+                "The instance of service:web on n1 is paused.", "script:app of service:web is checked again.",
+                "No running service is interrupted.");
+    }
+
+    @Test
+    void aServiceThatRunsOnUnattendedIsNamedAndNotInterrupted() {
+        var outcome = new Outcome(WEB.text(), Fate.STAYS.text(), "n1", List.of("n1"), List.of(),
+                Remark.HANDS_OFF.text(), "");
+
+        var effect = Effect.of(Prediction.of(new Scenario(List.of("n1"), false, true), new Prediction.Votes(true, 2, 2),
+                List.of(), List.of(outcome), List.of()));
+
+        assertThat(effect.objections()).isEmpty();
+        assertThat(effect.lines()).endsWith("service:web stays on n1. Its node is hands-off.",
+                "No running service is interrupted.");
+    }
+
+    private static ServiceChange untouched(ServiceName service) {
+        return new ServiceChange(service, ServiceChange.Kind.UNTOUCHED, 1, "", List.of());
+    }
+}
