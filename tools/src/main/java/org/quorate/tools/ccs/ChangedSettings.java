@@ -20,6 +20,7 @@ import org.quorate.system.Paths;
 /** The settings that differ between two configurations, and when each takes effect. */
 public final class ChangedSettings {
     private static final List<String> KEYS = List.of("name", "nodeid", "ref", "device", "option", "addr", "ip");
+    private static final String NODE = "clusternode";
 
     private final List<Changed> found = new ArrayList<>();
     private final Set<String> described;
@@ -69,17 +70,24 @@ public final class ChangedSettings {
         var left = new ArrayList<>(after.children());
         for (var old : before.children()) {
             var same = left.stream().filter(one -> isSame(one, old)).findFirst();
-            same.ifPresentOrElse(left::remove, () -> found.add(whole(path, rule, old, "removed")));
+            same.ifPresentOrElse(left::remove, () -> found.add(whole(path, rule, old, after, "removed")));
             same.ifPresent(now -> compare(join(path, now), rule.flatMap(r -> r.child(now.name())), old, now));
         }
-        left.forEach(fresh -> found.add(whole(path, rule, fresh, "added")));
+        left.forEach(fresh -> found.add(whole(path, rule, fresh, before, "added")));
     }
 
     private void add(String where, String what, Optional<Live> live) {
         found.add(new Changed(where, what, live));
     }
 
-    private static Changed whole(String path, Optional<ElementRule> parent, Element element, String what) {
+    /** An element that only one file has; {@code other} is its parent in the other file. */
+    private static Changed whole(String path, Optional<ElementRule> parent, Element element, Element other,
+            String what) {
+        // Nodes come and go while the cluster runs. Only an id that passes to another name needs a restart.
+        if (element.name().equals(NODE) && other.children(NODE).map(node -> node.attribute("nodeid"))
+                .noneMatch(id -> id.isPresent() && id.equals(element.attribute("nodeid")))) {
+            return new Changed(join(path, element), what, Optional.of(Live.NOW));
+        }
         var rule = parent.flatMap(one -> one.child(element.name()));
         // What takes longest of its settings is when all of it is in effect.
         var all = lives(rule, element).toList();

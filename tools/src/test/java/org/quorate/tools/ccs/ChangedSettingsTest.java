@@ -20,6 +20,26 @@ class ChangedSettingsTest {
                 .containsExactly(name + " (absent) -> " + (hidden ? "..." : '"' + value + '"'));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a1    | a1 b2 | b: added [at once]
+        a1 b2 | a1    | b: removed [at once]
+        a1 b2 | a1 c3 | b: removed [at once];c: added [at once]
+        a1 b2 | a1 c2 | b: removed [cluster restart];c: added [cluster restart]
+        a1 b2 | a1 b3 | b: nodeid "2" -> "3" [cluster restart]
+        """)
+    void nodesComeAndGoAtOnceUnlessAnIdChangesHands(String before, String after, String lines) {
+        assertThat(ChangedSettings.between(nodes(before), nodes(after), Set.of()))
+                .map(changed -> changed.line().replace("clusternodes, clusternode ", ""))
+                .containsExactly(lines.split(";"));
+    }
+
+    private static Element nodes(String namesAndIds) {
+        return ClusterFile.parse(("<cluster><clusternodes>"
+                + namesAndIds.replaceAll("(\\w)(\\d)", "<clusternode name='$1' nodeid='$2'/>")
+                + "</clusternodes></cluster>").getBytes(UTF_8)).root().orElseThrow();
+    }
+
     private static Element cluster(String attributes) {
         return ClusterFile.parse(("<cluster><d " + attributes + "/></cluster>").getBytes(UTF_8)).root().orElseThrow();
     }
