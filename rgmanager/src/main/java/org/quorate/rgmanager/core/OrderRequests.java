@@ -14,6 +14,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The {@link ServiceOrder}s of clients on this node. Each is checked here, and then sent to all managers. */
 final class OrderRequests {
@@ -117,7 +118,7 @@ final class OrderRequests {
         } else if (node != 0 && !context.isConfigured(node)) {
             refuse(client, ServiceResult.NO_NODE, "cluster.conf has no node " + node);
         } else {
-            peerCalls.order(answerer(service), service, node, call, "asked for by clusvcadm on "
+            peerCalls.order(answerer(service), service, node, call, DecisionKind.BY_COMMAND + " on "
                     + context.nameOf(context.self()), answer -> answered(client, service, node, call, answer));
         }
     }

@@ -40,6 +40,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.wire.Cbor;
+import org.quorate.wire.internal.DecisionKind;
 
 /** Clients on this node and managers of other members: what they ask for, and their answers. */
 final class RequestRouter {
@@ -277,7 +278,7 @@ final class RequestRouter {
     }
 
     private String asked(ServiceRequest request) {
-        return request.words() + " asked for by clusvcadm on " + context.nameOf(context.self());
+        return request.words() + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
     }
 
     String unknown(ServiceName service) {

@@ -175,14 +175,15 @@ class DecisionsTest {
     void administratorsAreNamedAsTheCause() {
         pass(10);
         act(3, ServiceRequest.DISABLE, APP);
-        assertThat(lines(2, APP).getLast()).isEqualTo("disable: disable asked for by clusvcadm on n3");
+        assertThat(lines(2, APP).getLast()).isEqualTo("disable: disable asked for by clusvcadm or quorate on n3");
         act(3, ServiceRequest.ENABLE, LATER);
-        assertThat(lines(2, LATER).getLast()).startsWith("start on n3: enable asked for by clusvcadm on n3; n1 best (no"
+        assertThat(lines(2, LATER).getLast()).startsWith("start on n3: enable asked for by clusvcadm or quorate on n3;"
+                + " n1 best (no"
                 + " failover domain)");
         assertThat(lines(2, WEB).getLast()).startsWith("start on n").contains(
                 ": its dependency service:later is running; ");
         act(1, ServiceRequest.FREEZE, LATER);
-        assertThat(lines(2, LATER).getLast()).isEqualTo("freeze: freeze asked for by clusvcadm on n1");
+        assertThat(lines(2, LATER).getLast()).isEqualTo("freeze: freeze asked for by clusvcadm or quorate on n1");
         assertThat(act(2, ServiceRequest.RELOCATE, LATER).why()).isEqualTo(
                 "service:later is frozen; clusvcadm -U service:later unfreezes it");
     }

@@ -7,6 +7,7 @@ import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.wire.internal.DecisionKind;
 
 /** The steps that restart one resource, with those nested in it. The record and the locks stay as they are. */
 final class RestartingResource {
@@ -25,7 +26,7 @@ final class RestartingResource {
                     + " yet; see clustat --why " + context.name());
         }
         return against(found.get()).<RequestStep>map(refusal -> refusal).orElseGet(() -> new RequestStep.Decide(
-                "restart " + found.get().resource().fullName(), "asked for by clusvcadm", () -> stop(found.get())));
+                "restart " + found.get().resource().fullName(), DecisionKind.BY_COMMAND, () -> stop(found.get())));
     }
 
     private Optional<Answer> against(TreeNode use) {
