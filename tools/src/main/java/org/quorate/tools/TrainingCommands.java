@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.QuorateMain;
 import org.quorate.tools.admin.check.HealthReport;
-import org.quorate.tools.admin.status.StatusScreen;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
@@ -47,8 +47,7 @@ public final class TrainingCommands {
             // Not through its command line: picocli is not on this class path.
             var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(10), System.currentTimeMillis());
             System.out.println(report.text(true) + "\n" + report.json());
-            var screen = StatusScreen.read(Paths.ofSystem(), false);
-            System.out.println(screen.text() + screen.json());
+            each(line -> QuorateMain.plainStatus(line, System.out), "status", "status --json");
         }
         Program.exit(0);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -62,7 +63,7 @@ public final class StatusReader implements Closeable {
     /** By the record that they explain. Not for stopped services: what they wait for changes by itself. */
     private final Map<ServiceRecord, Explanation> explained = new HashMap<>();
     /** The file as it was at {@link #modified}. */
-    private Optional<ClusterConfig> onDisk = Optional.empty();
+    private CompletableFuture<Optional<ClusterConfig>> parsed = CompletableFuture.completedFuture(Optional.empty());
     private Optional<FileTime> modified = Optional.empty();
     /** The last file that had the version in force; somebody may be editing the one on disk. */
     private Optional<ClusterConfig> active = Optional.empty();
@@ -99,6 +100,10 @@ public final class StatusReader implements Closeable {
      * @throws IOException if cmand hangs
      */
     public ClusterStatus read(long nowMs, UnaryOperator<String> scrub) throws IOException {
+        boolean readable = Files.isReadable(paths.clusterConf());
+        if (readable) {
+            beginParsing();
+        }
         var status = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
                 .filter(one -> !one.present().members().isEmpty());
         var nodes = status.isPresent() ? nodes() : List.<CmanReply.Node>of();
@@ -107,12 +112,13 @@ public final class StatusReader implements Closeable {
             throw new IOException("cmand runs but does not answer; see its log");
         }
         status.ifPresent(readiness::begin);
-        readFile();
+        if (!readable) {
+            askForOutline();
+        }
         if (nodes.isEmpty()) {
-            return ClusterStatus.stopped(onDisk.map(file -> List.copyOf(file.nodeNames())).orElse(List.of()),
+            return ClusterStatus.stopped(parsed.join().map(file -> List.copyOf(file.nodeNames())).orElse(List.of()),
                     new RefusalNote(paths).read());
         }
-        active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         var resources = resources();
         var facts = !resources.services().ready() ? Optional.of(ServiceFacts.NONE) : rgmanagerInternal
                 .askUnlessOlder(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
@@ -122,6 +128,8 @@ public final class StatusReader implements Closeable {
         var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
+        var onDisk = parsed.join();
+        active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
                 added.in(resources.services(), nowMs), facts.orElseGet(() -> ServiceFacts.ofFormer(explanations)))
@@ -150,18 +158,21 @@ public final class StatusReader implements Closeable {
         }
     }
 
-    private void readFile() throws IOException {
-        if (!Files.isReadable(paths.clusterConf())) {
-            modified = Optional.empty();
-            onDisk = ccsd.ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
-                    .flatMap(outline -> ClusterFile.parse(outline.document()).root()).map(ClusterConfig::despiteErrors);
-            return;
-        }
+    /** A command takes as long for the file as for the daemons' answers, so the two overlap. */
+    private void beginParsing() {
         var time = modified(paths.clusterConf());
         if (!time.equals(modified)) {
             modified = time;
-            onDisk = ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors);
+            parsed = CompletableFuture.supplyAsync(
+                    () -> ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors),
+                    task -> Thread.ofPlatform().daemon().name("cluster.conf").start(task));
         }
+    }
+
+    private void askForOutline() throws IOException {
+        modified = Optional.empty();
+        parsed = CompletableFuture.completedFuture(ccsd.ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
+                .flatMap(outline -> ClusterFile.parse(outline.document()).root()).map(ClusterConfig::despiteErrors));
     }
 
     private DaemonAnswers.Resources resources() throws IOException {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.cli.GarbledArguments;
 import org.quorate.config.xml.Spelling;
-import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.tools.admin.agents.AgentsCommand;
 import org.quorate.tools.admin.change.WrongInput;
@@ -24,10 +23,8 @@ import org.quorate.tools.admin.setup.FenceProbe;
 import org.quorate.tools.admin.setup.PortProbe;
 import org.quorate.tools.admin.setup.SetupCommand;
 import org.quorate.tools.admin.status.StatusCommand;
-import org.quorate.tools.admin.status.StatusScreen;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.JsonText;
-import org.quorate.tools.cli.Program;
 import org.quorate.tools.cli.Table;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,21 +45,16 @@ public final class Quorate {
         }
     }
 
-    /** Runs it. */
-    public static void main(String[] args) {
-        var words = List.of(args);
-        if (words.equals(List.of("status")) || words.equals(List.of("status", JSON))) {
-            var screen = StatusScreen.read(Paths.ofSystem(), false);
-            System.out.print(words.contains(JSON) ? screen.json() : screen.text());
-            Program.exit(screen.exitStatus());
+    /** Runs a command line, and returns the exit status. */
+    static int run(List<String> words) {
+        var garbled = GarbledArguments.refusal(words);
+        if (garbled.isPresent()) {
+            System.err.println("quorate: " + garbled.get());
+            return CommandLine.ExitCode.USAGE;
         }
-        GarbledArguments.refusal(words).ifPresent(line -> {
-            System.err.println("quorate: " + line);
-            System.exit(CommandLine.ExitCode.USAGE);
-        });
         // Before anything can log: the default would write debug messages between the results.
         System.setProperty("logback.configurationFile", "org/quorate/tools/logback.xml");
-        System.exit(commandLine(words).execute(args));
+        return commandLine(words).execute(words.toArray(String[]::new));
     }
 
     /** The command with all its sub-commands, ready to be executed. */
