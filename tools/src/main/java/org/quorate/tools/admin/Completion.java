@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.agents.Agents;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.service.ServiceCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,9 +55,11 @@ final class Completion implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
             var paths = Paths.ofSystem();
-            List<String> names = switch (nextLabel(words)) {
+            var next = next(words);
+            List<String> names = switch (next.label()) {
                 case "SERVICE" -> Names.ofActive(paths).services();
                 case "NODE" -> Names.ofActive(paths).nodes();
+                case "RESOURCE" -> ServiceCommand.resourceNames(Names.ofActive(paths), next.given().getFirst());
                 case "AGENT", "AGENT|KEY=VALUE" -> new Agents(paths).all().stream().map(Agents.Agent::shortName)
                         .distinct().toList();
                 default -> List.of();
@@ -65,10 +68,17 @@ final class Completion implements Callable<Integer> {
             return 0;
         }
 
-        /** The label of the option's value or of the parameter that comes next; empty if there is none. */
-        static String nextLabel(List<String> words) {
+        /**
+         * The place of the next word.
+         *
+         * @param label that of the option's value or of the parameter that comes next; empty if there is none
+         * @param given the parameters before it
+         */
+        record Next(String label, List<String> given) {}
+
+        static Next next(List<String> words) {
             var command = Quorate.commandLine(words).getCommandSpec();
-            int position = 0;
+            var given = new ArrayList<String>();
             var pending = Optional.<String>empty();
             for (String word : words) {
                 if (pending.isPresent()) {
@@ -79,12 +89,12 @@ final class Completion implements Callable<Integer> {
                 } else if (command.subcommands().containsKey(word)) {
                     command = command.subcommands().get(word).getCommandSpec();
                 } else {
-                    position++;
+                    given.add(word);
                 }
             }
-            int next = position;
-            return pending.orElse(command.positionalParameters().stream().filter(one -> one.index().contains(next))
-                    .map(one -> one.paramLabel()).findFirst().orElse(""));
+            return new Next(pending.orElse(command.positionalParameters().stream()
+                    .filter(one -> one.index().contains(given.size())).map(one -> one.paramLabel()).findFirst()
+                    .orElse("")), given);
         }
     }
 }

@@ -166,6 +166,11 @@ public final class ServiceCommand {
         return 0;
     }
 
+    /** The names by which these commands know the resources of a service; none if there is no such service. */
+    public static List<String> resourceNames(Names names, String service) {
+        return names.findService(service).map(ServiceDrafts::resourceNames).orElse(List.of());
+    }
+
     private static int edit(ChangeOptions options, String verb, String service, Edit edit)
             throws IOException, InterruptedException {
         return options.run(paths -> {

@@ -149,12 +149,16 @@ record ServiceDrafts(Draft file, String service) {
             throw new WrongInput(service + " has several resources " + resource + "; write TYPE:NAME, or use"
                     + " 'quorate config edit'");
         }
-        var known = all.stream().map(ServiceDrafts::nameOf).filter(name -> !name.isEmpty()).toList();
+        var known = resourceNames(names.service(service));
         return found.stream().findFirst().orElseThrow(() -> WrongInput.unknown("resource", resource, known,
                 service + (known.isEmpty() ? " has none" : " has " + String.join(", ", known))));
     }
 
-    /** The same, or the shared resource to which that refers. */
+    static List<String> resourceNames(Element service) {
+        return resources(service).map(ServiceDrafts::nameOf).filter(name -> !name.isEmpty()).toList();
+    }
+
+    /** The resource that {@link #use} finds, or the shared resource to which that refers. */
     private Element definition(Names names, String resource) throws WrongInput {
         var use = use(names, resource);
         return names.root().children("rm").flatMap(rm -> rm.children("resources"))
