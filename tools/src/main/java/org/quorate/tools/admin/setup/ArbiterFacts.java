@@ -2,10 +2,13 @@ package org.quorate.tools.admin.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.network.ArbiterAddress;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.wire.arbiter.ArbiterKey;
 
 /**
@@ -14,6 +17,24 @@ import org.quorate.wire.arbiter.ArbiterKey;
  * @param host what {@link #script} printed there
  */
 record ArbiterFacts(NodeFacts host) {
+    /** The server needs a moment before it listens. */
+    private static final String REACH_ARBITER = """
+            end=$(($(date +%%s) + 10))
+            until [ "$(echo %1$s | quorate probe-ports %2$d/tcp)" = %3$s ]; do
+                [ $(date +%%s) -lt $end ] || { echo cannot reach %1$s on TCP port %2$d >&2; exit 1; }
+                sleep 0.5
+            done
+            """;
+
+    /** Fails unless these nodes can connect to the arbiter. */
+    static void requireWay(List<String> nodes, ArbiterAddress arbiter, NodeSteps steps) throws IOException {
+        steps.begin("Checking the way to the arbiter");
+        var reached = steps.runOn(nodes,
+                REACH_ARBITER.formatted(NodeShell.quoted(arbiter.host()), arbiter.port(), PortProbe.READY), "");
+        steps.require(NodeSteps.failures(reached,
+                _ -> "; open its firewall, and check that quorate-arbiter listens there"));
+    }
+
     static String script(String cluster) {
         return """
                 echo "user=$(id -u)"

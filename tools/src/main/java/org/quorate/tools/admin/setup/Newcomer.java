@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeSteps;
 
 /** A machine that is to become a node of a running cluster. It gets the checks and steps of {@code quorate setup}. */
 public record Newcomer(String node, List<String> members, byte[] configuration, NodeSteps steps) {
-    /** Checks the machine, its names, its ports and its fence devices, and changes nothing. */
+    /** Checks the machine, its names, its ports, its way to the arbiter and its fence devices. Changes nothing. */
     public void check() throws IOException, InterruptedException {
         var config = config();
         var preflight = inspect();
@@ -23,6 +24,10 @@ public record Newcomer(String node, List<String> members, byte[] configuration, 
         }
         steps.begin("Checking the firewall");
         steps.require(FirewallCheck.problems(preflight.nodes(), config));
+        var arbiter = QuorumDiskConfig.of(config).flatMap(QuorumDiskConfig::arbiter);
+        if (arbiter.isPresent()) {
+            ArbiterFacts.requireWay(List.of(node), arbiter.get(), steps);
+        }
         if (config.node(node).orElseThrow().methods().stream().anyMatch(FenceMethod::isAutomatic)
                 && config.node(node).orElseThrow().unfence().isEmpty()) {
             steps.begin("Checking the fence device");

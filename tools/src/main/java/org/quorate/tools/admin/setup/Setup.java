@@ -23,15 +23,6 @@ final class Setup {
     private static final String START_ARBITER =
             "[ ! -d /run/systemd/system ] || systemctl --quiet enable --now quorate-arbiter";
 
-    /** The server needs a moment before it listens. */
-    private static final String REACH_ARBITER = """
-            end=$(($(date +%%s) + 10))
-            until [ "$(echo %1$s | quorate probe-ports %2$d/tcp)" = %3$s ]; do
-                [ $(date +%%s) -lt $end ] || { echo "cannot reach %1$s on TCP port %2$d" >&2; exit 1; }
-                sleep 0.5
-            done
-            """;
-
     private static final String AWAIT_ARBITER = """
             end=$(($(date +%%s) + %d))
             until cman_tool status | grep -q '^Quorum device votes: [1-9]'; do
@@ -106,11 +97,7 @@ final class Setup {
             return;
         }
         steps.change("Starting the arbiter and enabling it at boot", host, START_ARBITER, "");
-        steps.begin("Checking the way to the arbiter");
-        var reached = steps.runOn(plan.nodes(),
-                REACH_ARBITER.formatted(arbiter.host(), arbiter.port(), PortProbe.READY), "");
-        steps.require(NodeSteps.failures(reached,
-                _ -> "; open its firewall, and check that quorate-arbiter listens there"));
+        ArbiterFacts.requireWay(plan.nodes(), arbiter, steps);
         if (!enrolled) {
             steps.begin("Enrolling the cluster on " + arbiter.host());
             var added = steps.runOn(host, "quorate-arbiter add -- " + NodeShell.quoted(plan.name()), "");
