@@ -26,7 +26,7 @@ public record Outcome(String service, String fate, String from, List<String> to,
     }
 
     /** Whether it keeps running on a hands-off node that has lost quorum, or whose daemons have stopped. */
-    public boolean isUnattended() {
+    public boolean runsUnattended() {
         return is(Fate.STAYS) && isFor(Remark.HANDS_OFF);
     }
 

@@ -163,7 +163,7 @@ class PredictedPausesTest {
         var outcomes = predict(new ServiceModel.Loss(List.of(nodes.split(" ")), List.of(), quorate,
                 !how.equals("fail"), how.equals("daemons")));
 
-        assertThat(outcomes.stream().map(one -> Stream.of(List.of(one.isUnattended() ? "unattended" : one.fate()),
+        assertThat(outcomes.stream().map(one -> Stream.of(List.of(one.runsUnattended() ? "unattended" : one.fate()),
                         one.to(), one.instances()).flatMap(List::stream).collect(Collectors.joining(" "))))
                 .containsExactly(expected.split("; "));
     }

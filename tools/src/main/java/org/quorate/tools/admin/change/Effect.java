@@ -68,7 +68,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 + " votes present and " + votes.needed() + " needed";
         var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
                 prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
-                                || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.isUnattended())
+                                || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.runsUnattended())
                         .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
                                 one.goesDown(), List.of(PredictionReport.line(one)))).toList(),
                 prediction.verdict().equals("unknown") ? List.of("the effect on some services is unknown") : List.of());

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.whatif.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,9 +52,14 @@ public sealed class HandsOffCommand implements Callable<Integer> {
             if (node.isPresent()) {
                 active.node(node.get());
             }
-            active.quorateStatus();
-            return active.planned(List.of(new Plan.Step(pauses ? Plan.Action.HANDS_OFF : Plan.Action.HANDS_ON, "",
-                    node.orElse(""))));
+            var status = active.quorateStatus();
+            var change = active.planned(List.of(new Plan.Step(pauses ? Plan.Action.HANDS_OFF : Plan.Action.HANDS_ON,
+                    "", node.orElse(""))));
+            var nodes = node.map(List::of).orElse(active.names().nodes());
+            boolean isSo = status.servicesKnown() && change.effect().equals(Effect.NONE)
+                    && nodes.stream().allMatch(one -> status.isHandsOff(one) == pauses);
+            return isSo ? PlannedChange.none((pauses ? "Paused already: " : "Not paused: ") + String.join(", ", nodes)
+                    + ".") : change;
         });
     }
 }

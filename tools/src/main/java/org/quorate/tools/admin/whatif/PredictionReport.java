@@ -42,7 +42,7 @@ public record PredictionReport(Prediction prediction) {
         lines.add("Quorum " + (votes.quorate() ? "holds" : "is lost") + ". Votes: " + votes.present() + " present, "
                 + votes.needed() + " needed.");
         prediction.unfenced().forEach(one -> lines.add(one.node() + " is not fenced. " + one.reason()));
-        prediction.services().stream().filter(one -> all || one.isUnattended()
+        prediction.services().stream().filter(one -> all || one.runsUnattended()
                         || !one.is(Fate.STAYS) && !one.is(Fate.DISABLED))
                 .sorted(Comparator.comparing(one -> !one.goesDown())).forEach(one -> {
                     lines.add(line(one));
@@ -80,7 +80,7 @@ public record PredictionReport(Prediction prediction) {
 
     private String summary() {
         if (!prediction.votes().quorate()) {
-            var unattended = services(Outcome::isUnattended);
+            var unattended = services(Outcome::runsUnattended);
             return unattended.isEmpty() ? "quorum is lost and all services stop"
                     : "quorum is lost" + named("going down", services(Outcome::goesDown))
                             + named("running on hands-off nodes", unattended);
