@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +117,44 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void watchShowsEachChangeOnceAndEndsWithItsReader() {
+        exits(0, "quorate service move shop node2");
+        var watch = CompletableFuture.supplyAsync(() -> exits(0, "quorate status --watch | tee /run/watched"
+                + " | sed '/shop *started *node3/q'"), Thread::startVirtualThread);
+        cluster.await("the first screen", () -> NodeFiles.text(first(), "run/watched").contains("shop"));
+
+        exits(0, "quorate service move shop node3");
+        // A pipe's end shows only at a write, so the reader's end takes further changes.
+        cluster.await("the end of the watch", () -> {
+            sh(first(), "clusvcadm -Z shop; clusvcadm -U shop");
+            return watch.isDone();
+        });
+
+        assertThat(watch.join()).containsPattern("(?s)shop +started +node2.*shop +started +node3")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void pausesAndTheirEndsArePredicted() {
+        exits(0, "quorate service move shop node1");
+        assertThat(exits(0, "quorate service pause shop job")).contains("script:job of service:shop is no longer");
+        assertThat(exits(0, "quorate service restart shop job --dry-run")).contains("would fail");
+        assertThat(exits(0, "quorate service resume shop job")).contains("script:job of service:shop is checked again");
+        assertThat(exits(0, "quorate service restart shop job")).containsPattern("restart +script:job");
+        exits(0, "quorate service clear shop");
+
+        assertThat(exits(0, "quorate pause")).contains("service:shop is paused").doesNotContain("Note:");
+        assertThat(exits(0, "quorate pause --json")).contains("\"unchanged\"");
+        assertThat(exits(2, "quorate check --if-down node2,node3")).contains("on hands-off nodes: service:shop");
+        assertThat(exits(0, "quorate stop"))
+                .contains("service:shop stays on node1. Its node is hands-off.", "No running service is interrupted.");
+        assertThat(cluster.owner()).contains(first());
+        exits(0, "quorate start");
+        assertThat(exits(0, "quorate resume")).contains("service:shop is checked again.", "No running service is");
+        assertThat(exits(0, "quorate resume --json")).contains("\"unchanged\"");
+    }
+
+    @Test
     void namesAreCompletedAndCorrected() {
         assertThat(exits(2, "quorate service move shpo")).hasLineCount(1).contains("did you mean \"shop\"?");
         assertThat(exits(2, "quorate node drain nod2 --json 2> /dev/null")).contains("\"failed\"", "node2");
@@ -123,8 +162,9 @@ class QuorateCommandTest extends OneCluster {
                 bash -c '. /usr/share/bash-completion/completions/quorate
                     ask() { COMP_WORDS=(quorate "$@") COMP_CWORD=$# COMP_LINE="quorate $*"; _quorate_with_names
                         echo "${COMPREPLY[*]}"; }
-                    ask serv; ask service move sh; ask service move shop no; ask node drain --dry' 2> /dev/null"""))
-                .isEqualTo("service\nshop\nnode1 node2 node3\n--dry-run\n");
+                    ask serv; ask service move sh; ask service move shop no; ask node drain --dry
+                    ask service restart shop j' 2> /dev/null"""))
+                .isEqualTo("service\nshop\nnode1 node2 node3\n--dry-run\njob\n");
     }
 
     @Test
