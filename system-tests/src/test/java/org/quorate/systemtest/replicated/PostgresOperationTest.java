@@ -100,6 +100,29 @@ class PostgresOperationTest {
     }
 
     @Test
+    @Order(1)
+    void quorateRestartsTheInstancesAsItHasPredicted() throws IOException {
+        int before = primary;
+        var starts = Nodes.ALL.stream().map(this::startOf).toList();
+        try (var commits = new Commits(nodes)) {
+            var printed = new StringBuilder();
+            commits.pauseDuring(() -> printed.append(nodes.sh(primary, "quorate service restart db")));
+            System.out.println(printed);
+
+            awaitReplicas();
+            assertThat(primary).isNotEqualTo(before);
+            assertThat(printed).contains("switch over, restart on node" + before + ".").containsPattern(
+                    "service:db on node" + before + " restarts: .*it moves to node");
+            assertThat(Nodes.ALL).noneMatch(node -> starts.contains(startOf(node)));
+            commits.assertNoneLost();
+        }
+    }
+
+    private String startOf(int node) {
+        return sql(node, "select pg_postmaster_start_time()");
+    }
+
+    @Test
     @Order(2)
     void readersFollowAReplicaAndHaproxyFindsBothRoles() throws IOException {
         var page = Page.of(PostgresRecipe.PAGE);
