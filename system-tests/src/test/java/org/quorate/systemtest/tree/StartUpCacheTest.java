@@ -33,6 +33,8 @@ class StartUpCacheTest {
     @Test
     void theToolsAreTakenFromTheCacheWhereTheTreeWasBuilt() throws Exception {
         assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.CcsTool", "ccs_tool", "help");
+        assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.admin.QuorateMain",
+                "quorate", "status");
         assertThatClassesComeFromTheCache(TREE, "status.aot", "org.quorate.tools.Clustat", "clustat", "-v");
         assertThatClassesComeFromTheCache(TREE, "config.aot", "org.quorate.tools.CcsTest", "ccs_test", "-V");
     }
@@ -137,6 +139,7 @@ class StartUpCacheTest {
         ProcessBuilder builder = new ProcessBuilder(line);
         builder.command().set(0, tree.resolve("usr/sbin").resolve(line[0]).toString());
         builder.environment().put("QUORATE_JAVA_OPTS", "-Xlog:class+load:file=" + log);
+        builder.environment().put("QUORATE_ROOT", folder.resolve("root").toString());
         builder.environment().remove("JAVA_HOME");
         Process process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
