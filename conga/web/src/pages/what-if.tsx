@@ -33,7 +33,11 @@ const few = (names: string[]) =>
 
 function summary({ verdict, votes, unfenced, services }: Prediction) {
   const named = (fate: string) => services.filter((one) => one.fate === fate).map((one) => shortName(one.service));
-  if (!votes.quorate) return t('Quorum is lost: all services stop.');
+  if (!votes.quorate) {
+    return named('stays').length
+      ? t('Quorum is lost: all services stop but {0}.', few(named('stays')))
+      : t('Quorum is lost: all services stop.');
+  }
   const [stops, waits, moves, starts, down] = ['stops', 'waits', 'moves', 'starts', 'down'].map(named);
   const sentences = [
     stops.length && t('Goes down: {0}.', few(stops)),
