@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.api.ccs.change.ClusterChange;
-import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
 import org.quorate.tools.service.EffectText;
+import org.quorate.tools.service.Ties;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Preview;
@@ -19,9 +18,6 @@ import org.quorate.whatif.Preview;
  * @param change empty where no cmand answers, or a file cannot be read
  */
 public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
-    /** The sections without whose change no service and no vote is concerned. */
-    private static final List<String> DECISIVE = List.of("rm", "clusternodes", "cman", "quorumd");
-
     /** For a dry run. */
     public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
         return of(paths, current, next, _ -> new PredictorProcess(paths, PredictorProcess.PATIENT)
@@ -30,20 +26,17 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
 
     /** For an update that goes ahead in any case, and should not wait for a prediction that can tell nothing. */
     static UpdateEffect beforeUpdate(Paths paths, byte[] current, byte[] next) {
-        return of(paths, current, next, change -> DECISIVE.stream().allMatch(section ->
-                textOf(change.now(), section).equals(textOf(change.next(), section)))
-                ? Preview.unknown("nothing was asked")
-                : PredictorProcess.beforeAction(paths).preview(Plan.update(next)));
+        return of(paths, current, next, change -> isWorthPredicting(paths, change)
+                ? PredictorProcess.beforeAction(paths).preview(Plan.update(next))
+                : Preview.unknown("nothing was asked"));
     }
 
-    private static List<Object> textOf(ClusterConfig config, String section) {
-        return config.root().children(section).map(UpdateEffect::content).toList();
-    }
-
-    /** An element without its place in the file. */
-    private static Object content(Element element) {
-        return List.of(element.name(), element.attributes().stream().map(one -> List.of(one.name(), one.value()))
-                .toList(), element.children().stream().map(UpdateEffect::content).toList());
+    private static boolean isWorthPredicting(Paths paths, ClusterChange change) {
+        return switch (UpdateScope.of(change.now(), change.next())) {
+            case NOTHING -> false;
+            case PLAIN_ADDITIONS -> Ties.concern(paths, "ccs_tool", _ -> true);
+            case ANYTHING -> true;
+        };
     }
 
     private static UpdateEffect of(Paths paths, byte[] current, byte[] next, Function<ClusterChange, Preview> ask) {

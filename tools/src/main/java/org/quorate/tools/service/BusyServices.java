@@ -19,8 +19,8 @@ public final class BusyServices {
     private BusyServices() {}
 
     /**
-     * Waits until the managers have exchanged their states. Each update makes them begin anew, so updates in a row
-     * would otherwise keep them from moving any service.
+     * Waits until the managers have exchanged their states. An update that begins an epoch makes them begin anew, so
+     * such updates in a row would otherwise keep them from moving any service.
      *
      * @return a note for each service whose start or stop is slow
      */

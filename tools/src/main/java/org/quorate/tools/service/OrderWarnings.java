@@ -1,7 +1,5 @@
 package org.quorate.tools.service;
 
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +10,9 @@ import org.quorate.system.Paths;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Preview;
-import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The warnings that {@code clusvcadm} prints before an order: what it does beyond what was asked for. */
 public final class OrderWarnings {
-    private static final Duration ANSWER = Duration.ofSeconds(1);
-
     private OrderWarnings() {}
 
     /** The action of a request, if that can interrupt another service. */
@@ -35,7 +27,7 @@ public final class OrderWarnings {
     /** The lines; none if the order touches only its own service, or if nothing can be predicted. */
     public static List<String> of(Paths paths, Plan.Step order, List<CmanReply.Node> nodes) {
         var service = ServiceName.parse(order.service());
-        if (order.action() != Plan.Action.BAN && !isTied(paths, service)) {
+        if (order.action() != Plan.Action.BAN && !Ties.concern(paths, "clusvcadm", service::equals)) {
             return List.of();
         }
         boolean meantToStop = order.action() == Plan.Action.DISABLE || order.action() == Plan.Action.STOP;
@@ -43,16 +35,5 @@ public final class OrderWarnings {
         return EffectText.warnings(changes.stream().filter(one -> !one.service().equals(service)
                 || Preview.strands(one) && !meantToStop), id -> nodes.stream().filter(node -> node.id() == id)
                 .map(CmanReply.Node::name).findFirst().orElse("node " + id));
-    }
-
-    /** A prediction takes longer than most orders, and only ties can make it tell anything. */
-    private static boolean isTied(Paths paths, ServiceName service) {
-        try {
-            return new InternalClient(paths.socket("rgmanager"), "clusvcadm")
-                    .ask(new InternalRequest.FactsQuery(), ANSWER).map(InternalReply.Facts.class::cast)
-                    .map(reply -> reply.facts().tied().contains(service)).orElse(true);
-        } catch (IOException | RefusedException unknown) {
-            return false;
-        }
     }
 }
