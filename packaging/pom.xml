@@ -15,6 +15,8 @@
     <quorate.maintainer>Quorate maintainers &lt;quorate@example.org&gt;</quorate.maintainer>
     <!-- true: builds the installation tree, but no packages -->
     <quorate.quick>false</quorate.quick>
+    <!-- yes: also cross-builds the packages for arm64 -->
+    <quorate.arm64>no</quorate.arm64>
   </properties>
   <dependencies>
     <dependency>
@@ -107,6 +109,7 @@
                 <argument>${project.version}-${quorate.release}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${quorate.maintainer}</argument>
+                <argument>${quorate.arm64}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,13 +1,13 @@
 #!/bin/sh
 # Splits the installation tree into packages, and writes them to dist/target/packages. Run by Maven.
 #
-#   build.sh SOURCE-TREE VERSION-RELEASE TIMESTAMP MAINTAINER
+#   build.sh SOURCE-TREE VERSION-RELEASE TIMESTAMP MAINTAINER ARM64      ARM64 is yes or no
 #
 # A package is staged in packaging/target/stage/NAME: all/ goes into every format, deb/, rpm/ and tar/ into one.
 set -eu
 export LC_ALL=C
 
-source=$1 version=$2 timestamp=$3 maintainer=$4
+source=$1 version=$2 timestamp=$3 maintainer=$4 arm64=$5
 target=$source/dist/target
 stage=$source/packaging/target/stage
 lib=usr/lib/quorate
@@ -78,6 +78,8 @@ quorate ($version) unstable; urgency=medium
 END
 done
 
-sh "$source/packaging/src/main/packages/packager.sh" "$source" "$target/packages" "$version" "$timestamp" "$maintainer"
+set -- "$source" "$target/packages" "$version" "$timestamp" "$maintainer"
+sh "$source/packaging/src/main/packages/packager.sh" "$@"
+[ "$arm64" = no ] || sh "$source/packaging/src/main/packages/arm64.sh" "$@"
 cd "$target/packages"
 sha256sum quorate* > SHA256SUMS

@@ -72,7 +72,6 @@ record DebFormat(Recipe recipe, Payload payload) {
     }
 
     private String architecture() {
-        return payload.glibc().isEmpty() ? "all"
-                : System.getProperty("os.arch").replace("aarch64", "arm64").replace("ppc64le", "ppc64el");
+        return payload.architecture().deb();
     }
 }

@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Writes a .deb and an .rpm for each directory in {@code packaging/target/stage}, one .tar.gz of them all, and their
- * bill of materials.
+ * Writes a .deb and an .rpm for each directory in STAGE, one .tar.gz of them all, and their bill of materials.
  *
- * <p>{@code Packager SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER [deb|rpm|tar]}
+ * <p>{@code Packager STAGE SOURCE-TREE OUTPUT-DIRECTORY VERSION-RELEASE TIMESTAMP MAINTAINER [deb|rpm|tar]}
  */
 public final class Packager {
     private final Path source;
@@ -30,18 +29,18 @@ public final class Packager {
 
     /** Writes the packages of the named format, or of all formats. */
     public static void main(String[] args) throws IOException {
-        new Packager(Path.of(args[0]), new Release(args[2], Instant.parse(args[3]), args[4]))
-                .write(Path.of(args[1]), format -> args.length == 5 || format.equals(args[5]));
+        new Packager(Path.of(args[1]), new Release(args[3], Instant.parse(args[4]), args[5]))
+                .write(Path.of(args[0]), Path.of(args[2]), format -> args.length == 6 || format.equals(args[6]));
     }
 
     /** Compressing takes nearly all the time, so the files are written side by side. */
-    void write(Path output, Predicate<String> wanted) throws IOException {
+    void write(Path staged, Path output, Predicate<String> wanted) throws IOException {
         var everything = new Payload();
         var materials = new BillOfMaterials(release,
                 Files.readString(source.resolve("packaging/target/bundled-libraries")),
                 source.resolve("packaging/src/main/packages/libraries"));
         var files = new ArrayList<PackageFile>();
-        try (var stages = Files.list(source.resolve("packaging/target/stage"))) {
+        try (var stages = Files.list(staged)) {
             for (Path stage : stages.sorted().toList()) {
                 var recipe = Recipe.read(source.resolve("packaging/src/main/packages/" + stage.getFileName()), release);
                 if (wanted.test("deb")) {
@@ -55,8 +54,9 @@ public final class Packager {
             }
         }
         if (wanted.test("tar")) {
-            files.add(() -> Files.write(output.resolve("quorate-" + release.version() + "." + RpmFormat.machine()
-                    + ".tar.gz"), TarFormat.bytes(everything.withoutSystemDirectories(), release.time())));
+            String name = "quorate-" + release.version() + "." + everything.architecture().rpm() + ".tar.gz";
+            files.add(() -> Files.write(output.resolve(name),
+                    TarFormat.bytes(everything.withoutSystemDirectories(), release.time())));
         }
         writeAll(files);
         Files.writeString(output.resolve("quorate-" + release.version() + ".cdx.json"), materials.json());

@@ -87,10 +87,21 @@ record Payload(SortedMap<String, Entry> entries) {
         return new Payload(own);
     }
 
-    /** The glibc version that the native code needs; empty if the package runs on any architecture. */
+    /** The processor of the native code; fails if that is for several. */
+    Architecture architecture() {
+        var firstFiles = new TreeMap<Architecture, String>();
+        files().forEach((path, file) -> firstFiles.putIfAbsent(Architecture.of(file.bytes()), path));
+        firstFiles.remove(Architecture.ANY);
+        if (firstFiles.size() > 1) {
+            throw new IllegalStateException("one package has code for several processors: " + firstFiles);
+        }
+        return firstFiles.isEmpty() ? Architecture.ANY : firstFiles.firstKey();
+    }
+
+    /** The glibc version that the native code needs; empty without such code. */
     Optional<String> glibc() {
         return files().values().stream().map(File::bytes)
-                .filter(bytes -> bytes.length > 4 && new String(bytes, 0, 4, ISO_8859_1).equals("\177ELF"))
+                .filter(bytes -> Architecture.of(bytes) != Architecture.ANY)
                 .flatMap(bytes -> GLIBC.matcher(new String(bytes, ISO_8859_1)).results())
                 .map(symbol -> Integer.valueOf(symbol.group(1))).max(Integer::compare).map(minor -> "2." + minor);
     }

@@ -30,14 +30,9 @@ record RpmFormat(Recipe recipe, Payload payload) {
     private static final int TRIGGER_PRIORITIES = 5085;
     private static final int DEFAULT_PRIORITY = 1_000_000;
 
-    /** This machine's architecture, as uname(1) names it. */
-    static String machine() {
-        return System.getProperty("os.arch").replace("amd64", "x86_64");
-    }
-
     void write(Path directory) throws IOException {
         String version = recipe.release().version();
-        String architecture = payload.glibc().isEmpty() ? "noarch" : machine();
+        String architecture = payload.architecture().rpm();
         Path file = directory.resolve(recipe.name() + "-" + version + "." + architecture + ".rpm");
         var options = new BuilderOptions();
         options.setFileDigestAlgorithm(DigestAlgorithm.SHA256);
