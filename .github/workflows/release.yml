@@ -21,7 +21,9 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates gh git gpg gpgv mkdocs
+      - run: |
+          apt-get update -q
+          apt-get install -yq --no-install-recommends ca-certificates gh git gpg gpgv mkdocs mkdocs-material
       # Not the release of the event: an older one would take the newer packages off the site.
       - id: latest
         run: |
