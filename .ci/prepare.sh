@@ -43,7 +43,8 @@ prepare() {
 prepare_nightly() {
     prepare
     apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy \
-        openssh-client gnupg apt-utils python3
+        openssh-client gnupg apt-utils python3 createrepo-c rpm dnf debian-archive-keyring \
+        qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross
     # Debian has one version of PostgreSQL. Without micromamba, the tests of the newest are skipped, and that fails.
     if command -v micromamba > /dev/null && [ ! -e /opt/postgresql-newest ]; then
         micromamba create -y -q -p /opt/postgresql-newest -c conda-forge postgresql

@@ -22,12 +22,15 @@ public final class ReportCollection {
     /** The join number of each manager of the epoch, by node id. */
     private final SortedMap<Integer, Long> managers;
     private final Report own;
+    /** The whole reports that have been delivered; once there is one, summaries count no more. */
     private final SortedMap<Integer, Report> whole = new TreeMap<>();
+    /** The summaries that have been delivered; only from {@link #managers}. */
     private final SortedMap<Integer, Summary> summaries = new TreeMap<>();
     /** The parts that have been delivered or are this manager's, each as a report of its own. */
     private final SortedMap<Digest, Report> parts = new TreeMap<>();
     /** Who has to send each part that is not delivered yet; empty until all summaries are. */
     private final SortedMap<Digest, Integer> owed = new TreeMap<>();
+    /** Whether this manager has sent its whole report; never reset. */
     private boolean sentWhole;
 
     /**
