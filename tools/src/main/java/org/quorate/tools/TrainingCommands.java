@@ -9,8 +9,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
-import org.quorate.tools.admin.QuorateMain;
 import org.quorate.tools.admin.check.HealthReport;
+import org.quorate.tools.admin.status.PlainStatus;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.Polling;
@@ -30,13 +30,7 @@ public final class TrainingCommands {
      * @param arguments a file with one class name in each line, then the groups to run: {@code status}, {@code config}
      */
     public static void main(String[] arguments) throws IOException {
-        for (String name : Files.readAllLines(Path.of(arguments[0]))) {
-            try {
-                Class.forName(name, false, TrainingCommands.class.getClassLoader());
-            } catch (ClassNotFoundException | LinkageError generatedAtRunTime) {
-                System.err.println("cannot be cached: " + name);
-            }
-        }
+        Files.readAllLines(Path.of(arguments[0])).forEach(TrainingCommands::load);
         if (List.of(arguments).contains("status")) {
             askDaemons(Paths.ofSystem(), System.out, System.err);
         }
@@ -47,9 +41,19 @@ public final class TrainingCommands {
             // Not through its command line: picocli is not on this class path.
             var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(10), System.currentTimeMillis());
             System.out.println(report.text(true) + "\n" + report.json());
-            each(line -> QuorateMain.plainStatus(line, System.out), "status", "status --json");
+            // By its name, because that package depends on this one.
+            load("org.quorate.tools.admin.QuorateMain");
+            each(line -> PlainStatus.run(line, System.out), "status", "status --json");
         }
         Program.exit(0);
+    }
+
+    private static void load(String name) {
+        try {
+            Class.forName(name, false, TrainingCommands.class.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError generatedAtRunTime) {
+            System.err.println("cannot be cached: " + name);
+        }
     }
 
     private static void askDaemons(Paths paths, PrintStream out, PrintStream err) {

@@ -1,0 +1,22 @@
+package org.quorate.tools.admin.status;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.quorate.system.Paths;
+
+/** {@code quorate status} without picocli, for the command lines that need no parser. */
+public final class PlainStatus {
+    private PlainStatus() {}
+
+    /** Shows the status and returns the exit status, if the words are such a command line. */
+    public static OptionalInt run(List<String> words, PrintStream out) {
+        if (words.indexOf("status") != 0 || !Set.of("--json", "--all").containsAll(words.subList(1, words.size()))) {
+            return OptionalInt.empty();
+        }
+        var screen = StatusScreen.read(Paths.ofSystem(), words.contains("--all"));
+        out.print(words.contains("--json") ? screen.json() : screen.text());
+        return OptionalInt.of(screen.exitStatus());
+    }
+}
