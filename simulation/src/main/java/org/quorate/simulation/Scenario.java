@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.configuration.LiveUpdates;
 import org.quorate.simulation.daemon.Cmand;
@@ -48,6 +50,7 @@ public final class Scenario {
     /** In which faults happen. */
     public static final int MINUTES = 2;
 
+    private static final int LARGE = 11;
     private static final List<String> CONFIGURATIONS =
             List.of("three-nodes.conf", "two-nodes.conf", "five-nodes.conf", "four-nodes.conf");
 
@@ -176,10 +179,14 @@ public final class Scenario {
     /** ccsd runs beside all other daemons and distributes changes of nodes, votes and services during the faults. */
     public static Simulation updated(long seed) {
         var chance = Chance.of(~seed);
-        var services = new Rearrangement(chance,
+        return updated(seed, " --updated", chance,
                 conf(seed, chance.oneOf(List.of("four-nodes.conf", "five-nodes.conf"))));
+    }
+
+    private static Simulation updated(long seed, String option, Chance chance, String conf) {
+        var services = new Rearrangement(chance, conf);
         var updates = new LiveUpdates(services, chance.branch());
-        return complete(Simulation.of(seed, seed + " --updated", services.document()))
+        return complete(Simulation.of(seed, seed + option, services.document()))
                 .with(site -> {
                     var time = Duration.ofMinutes(MINUTES);
                     updates.install(site, time);
@@ -189,6 +196,17 @@ public final class Scenario {
                 })
                 .faults(new Fault("ccsd crash", Duration.ofSeconds(40), _ -> updates.killCcsd()))
                 .always(_ -> updates.broken()).eventually(_ -> updates.missing());
+    }
+
+    /** The same with so many nodes that joins share views and epochs, and only some members tell what all know. */
+    public static Simulation large(long seed) {
+        var more = IntStream.rangeClosed(6, LARGE).mapToObj(node -> """
+                <clusternode name="node%1$d" nodeid="%1$d" votes="1"><fence>
+                <method name="power"><device name="pdu" port="%1$d"/></method>
+                <method name="blade"><device name="chassis" blade="%1$d"/></method></fence></clusternode>
+                """.formatted(node)).collect(Collectors.joining());
+        return updated(seed, " --large", Chance.of(~seed),
+                Simulation.text("five-nodes.conf").replace("</clusternodes>", more + "</clusternodes>"));
     }
 
     private static Fault edits(long seed, RandomConfiguration configuration) {

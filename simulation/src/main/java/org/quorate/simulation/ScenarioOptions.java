@@ -74,6 +74,11 @@ final class ScenarioOptions {
         select(given, Scenario::updated);
     }
 
+    @Option(names = "--large", description = "The same with eleven nodes.")
+    void large(boolean given) {
+        select(given, Scenario::large);
+    }
+
     @Option(names = "--qdisk", description = "A quorum disk that is slow, fails and hangs.")
     void qdisk(boolean given) {
         select(given, QuorumDiskScenario::of);

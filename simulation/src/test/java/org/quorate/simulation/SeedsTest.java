@@ -21,6 +21,7 @@ class SeedsTest {
             new Seeds("rolling upgrades", 60, Scenario::upgrading),
             new Seeds("manual fencing", 60, Scenario::manual),
             new Seeds("live updates", 60, Scenario::updated),
+            new Seeds("eleven nodes", 10, Scenario::large),
             new Seeds("shifting quorum", 100, Scenario::shifting),
             new Seeds("rearranged services", 16, Rearranged::of),
             new Seeds("quorum disk faults", 60, QuorumDiskScenario::of),
