@@ -123,6 +123,7 @@ nav:
           - dev/extending.md
           - dev/console-development.md
           - dev/terms.md
+          - dev/measuring.md
           - dev/manual.md
           - dev/releasing.md
       - Why no service runs twice:

@@ -31,6 +31,9 @@ fix_neighbours() {
     on_all q 'ip -batch /srv/shared/neighbours'
 }
 
+# The different lines with which the nodes' init scripts have ended.
+last_words() { tail -qn 2 "$work"/q*.out | sort -u; }
+
 # boot_in_groups COMMAND
 boot_in_groups() {
     local n pid pids=()
@@ -38,7 +41,7 @@ boot_in_groups() {
         site enter "q$n" "${restricted[@]}" sh -c "$1" >> "$work/q$n.out" 2>&1 &
         pids+=($!)
         if ((n % at_once == 0 || n == nodes)); then
-            for pid in "${pids[@]}"; do wait "$pid" || fail "a node does not start; see $work/q*.out"; done
+            for pid in "${pids[@]}"; do wait "$pid" || fail "a node does not start: $(last_words)"; done
             pids=()
         fi
     done
