@@ -74,6 +74,9 @@ class TrafficGrowthTest {
             assertThat(List.of(votes, cut)).allSatisfy(cost -> {
                 assertThat(cost.megabytes()).as("%s", cost)
                         .isLessThan(pairs * MOST_BYTES_A_PAIR + services * MOST_BYTES_A_PAIR / 1e6);
+                // Whole reports are still below that limit at 16 nodes.
+                assertThat(cost.kilobytesByKind()).containsKeys("cman Summary", "rgmanager Summary")
+                        .doesNotContainKey("rgmanager Report");
                 assertThat(cost.messages()).isLessThan((long) nodes * nodes * MOST_MESSAGES_A_PAIR + 20L * services);
             });
             assertThat(start.epochs()).as("%s", start).isLessThanOrEqualTo(MOST_EPOCHS_FOR_A_START);
