@@ -28,7 +28,8 @@ class PostgresRecipeTest {
         try (var nodes = new Nodes(folder, "postgres")) {
             PostgresRecipe.setUp(nodes);
             var running = Page.of(PAGE).section("Running it");
-            nodes.await("the page's clustat", () -> running.getFirst().isShownIn(nodes.clustat()));
+            nodes.await("the page's status",
+                    () -> running.getFirst().isShownIn(nodes.run(1, running.getFirst().line()).out()));
             try (var commits = new Commits(nodes)) {
                 var pause = commits.pauseDuring(() -> nodes.sh(1, running.getLast().line()));
                 System.out.println("switchover: " + pause.toMillis() + " ms without commits");

@@ -45,7 +45,7 @@ record Guide(VirtualSite site) {
             // The machine dies under the command, so there is no exit status to check.
             site.at(node, line);
             site.await("it is off", () -> !site.isOn(node));
-        } else if (List.of("clustat", "quorate status").contains(line)) {
+        } else if (line.equals("quorate status")) {
             site.await(command.toString(), () -> command.isShownIn(site.at(node, line).out()));
         } else {
             command.assertShownIn(site.sh(node, line.startsWith("quorate setup") ? line + SETUP_OPTIONS : line));

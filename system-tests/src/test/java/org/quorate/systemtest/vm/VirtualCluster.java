@@ -34,7 +34,7 @@ record VirtualCluster(VirtualSite site) {
     /** Follows commands of a recipe. Its service takes the place of all others. */
     void follow(Page recipe, List<Page.Command> commands) {
         for (var command : commands) {
-            if (command.line().startsWith("ccs_tool update")) {
+            if (command.line().startsWith("quorate config apply")) {
                 edit(PAIR, BY_BOARD, recipe.block("xml"));
             }
             new Guide(site).follow(List.of(command));

@@ -92,8 +92,7 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                 folded.merge(service.owner(), 1, Integer::sum);
             } else {
                 rows.add(row);
-                instances.getOrDefault(service.name(), List.of())
-                        .forEach(one -> rows.add(List.of("", one.state(), one.node(), one.note())));
+                instances.getOrDefault(service.name(), List.of()).forEach(one -> rows.add(row(one)));
             }
         }
         folded.forEach((node, count) -> rows.add(List.of(count + " more", "started", node, "--all lists them")));
@@ -104,6 +103,13 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
         return List.of(Names.shortName(service.name()), report.status().stateOf(service), service.owner(),
                 notes(service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",
                         service.restarts() > 0 ? "restarts: " + service.restarts() : ""));
+    }
+
+    /** An agent that gives no note tells only by its score whether a replica has caught up. */
+    private static List<String> row(ClusterStatus.Instance instance) {
+        boolean scoreOnly = instance.note().isEmpty() && !instance.score().isEmpty();
+        return List.of("", instance.state(), instance.node(),
+                scoreOnly ? "score " + instance.score() : instance.note());
     }
 
     private static String notes(String... notes) {

@@ -27,7 +27,8 @@ class StatusScreenTest {
     @Test
     void showsNodesServicesAndInstances() {
         var report = report(List.of(service("db", "started"), service("old", "disabled")),
-                new ClusterStatus.Instance("service:db", "n1", "primary", "1", "alone\033[2J"));
+                new ClusterStatus.Instance("service:db", "n1", "primary", "1", "alone\033[2J"),
+                new ClusterStatus.Instance("service:db", "n2", "replica", "10", ""));
 
         assertThat(new StatusScreen(report, false, false).text()).isEqualTo("""
                 OK: no problem now; 'quorate check' also predicts the failure of each node
@@ -40,6 +41,7 @@ class StatusScreenTest {
                 Service  State     Node  Notes
                 db       started   n1
                          primary   n1    alone [2J
+                         replica   n2    score 10
                 old      disabled
                 """);
         assertThat(new StatusScreen(report, false, true).text()).contains("\033[32mstarted\033[0m")
