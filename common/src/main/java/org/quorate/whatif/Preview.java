@@ -11,12 +11,13 @@ import org.quorate.api.rgmanager.ServiceChange;
  * @param remarks  lines for people
  * @param unknown  why nothing is known of the services; else empty
  * @param pauses   those that begin or end
+ * @param fails    whether one of the orders would fail; a remark says why
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses) {
-    /** A preview in which no pause begins or ends. */
+        String unknown, List<Supervision> pauses, boolean fails) {
+    /** A preview in which no pause begins or ends, and no order fails. */
     public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
-        this(votes, services, remarks, unknown, List.of());
+        this(votes, services, remarks, unknown, List.of(), false);
     }
 
     /** The preview of a plan that could not be rehearsed. */

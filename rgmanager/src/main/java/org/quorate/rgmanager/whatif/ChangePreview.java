@@ -33,6 +33,7 @@ public final class ChangePreview {
     private final KnownFailures failures;
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
+    private boolean fails;
 
     private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, ServiceConfiguration next,
             Map<String, List<String>> lacking) {
@@ -60,7 +61,7 @@ public final class ChangePreview {
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), all.stream().map(service -> worst(service, runs)).toList(),
-                List.copyOf(preview.remarks), "", List.copyOf(preview.pauses));
+                List.copyOf(preview.remarks), "", List.copyOf(preview.pauses), preview.fails);
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -105,6 +106,7 @@ public final class ChangePreview {
     private void give(Plan.Step order, Rehearsal cluster) {
         if (cluster.order(eventOf(order, next)).orElse(null) instanceof RgReply.Ended ended
                 && ended.result() != ServiceResult.SUCCESS) {
+            fails |= ended.result().exitStatus() != 0;
             remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "
                     + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
         }

@@ -132,6 +132,7 @@ class ChangePreviewTest {
 
         assertThat(effect.services()).noneMatch(ServiceChange::interrupts);
         assertThat(effect.remarks()).singleElement().asString().startsWith("the order for a would fail: ");
+        assertThat(effect.fails()).isTrue();
     }
 
     @Test

@@ -138,7 +138,7 @@ class QuorateCommandTest extends OneCluster {
     void pausesAndTheirEndsArePredicted() {
         exits(0, "quorate service move shop node1");
         assertThat(exits(0, "quorate service pause shop job")).contains("script:job of service:shop is no longer");
-        assertThat(exits(0, "quorate service restart shop job --dry-run")).contains("would fail");
+        assertThat(exits(1, "quorate service restart shop job --dry-run")).contains("would fail");
         assertThat(exits(0, "quorate service resume shop job")).contains("script:job of service:shop is checked again");
         assertThat(exits(0, "quorate service restart shop job")).containsPattern("restart +script:job");
         exits(0, "quorate service clear shop");

@@ -53,6 +53,9 @@ record ChangeRun(boolean dryRun, boolean force, PrintWriter progress) {
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
                     + ". Add --force to go ahead");
         }
+        if (dryRun && effect.fails()) {
+            throw new IOException("nothing was changed, and without --dry-run the order would fail");
+        }
         if (!dryRun) {
             change.action().run(progress);
         }

@@ -20,8 +20,9 @@ import org.quorate.whatif.Supervision;
  * @param notes    lines about cluster.conf, the nodes and quorum
  * @param services those that it touches
  * @param risks    the reasons, other than a stranded service, for which it needs {@code --force}
+ * @param fails    whether rgmanager would not carry it out; a note says why
  */
-public record Effect(List<String> notes, List<Service> services, List<String> risks) {
+public record Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
     /** No effect. */
     public static final Effect NONE = new Effect(List.of(), List.of(), List.of());
 
@@ -39,6 +40,11 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         risks = List.copyOf(risks);
     }
 
+    /** That of a change which would be carried out. */
+    public Effect(List<String> notes, List<Service> services, List<String> risks) {
+        this(notes, services, risks, false);
+    }
+
     /** That of an update or of orders. */
     public static Effect of(Preview preview, ClusterConfig config) {
         if (!preview.unknown().isEmpty()) {
@@ -49,7 +55,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 .stream().map(change -> new Service(change.service().text(), change.interrupts(),
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
-                .filter(service -> !service.lines().isEmpty()).toList(), List.of());
+                .filter(service -> !service.lines().isEmpty()).toList(), List.of(), preview.fails());
     }
 
     private static List<String> lines(ServiceChange change, ClusterConfig config) {
@@ -94,13 +100,13 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     public Effect and(Effect other) {
         return new Effect(Stream.concat(notes.stream(), other.notes.stream()).toList(),
                 Stream.concat(services.stream(), other.services.stream()).toList(),
-                Stream.concat(risks.stream(), other.risks.stream()).toList());
+                Stream.concat(risks.stream(), other.risks.stream()).toList(), fails || other.fails);
     }
 
     /** The same for a user who has asked that these services stop. */
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
-                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks);
+                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, fails);
     }
 
     /** All reasons for which the change needs {@code --force}. */

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,6 +53,16 @@ class ChangeRunTest {
     void aRefusalNamesOnlyTheServicesThatWereNotMeant() throws IOException, InterruptedException {
         assertThat(run(false, false, PlannedChange.of(EFFECTS.get("strands"), _ -> { })).message())
                 .contains("service:app would not run", "--force").doesNotContain("service:db");
+    }
+
+    @Test
+    void aDryRunFailsIfItsOrderWouldButOnlyRgmanagerRefusesTheRealOne() throws IOException, InterruptedException {
+        var effect = Effect.NONE.and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
+        var change = PlannedChange.of(effect.meaningToStop(_ -> true), progress -> progress.println("acts"));
+
+        assertThatIOException().isThrownBy(() -> run(true, false, change)).withMessageContaining("would fail");
+        assertThat(out.toString()).contains("it is frozen").doesNotContain("acts");
+        assertThat(run(false, false, change).result()).isEqualTo(ChangeRun.Result.DONE);
     }
 
     @Test

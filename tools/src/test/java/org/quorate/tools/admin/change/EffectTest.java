@@ -26,7 +26,7 @@ class EffectTest {
         var preview = new Preview(List.of(), List.of(untouched(WEB), untouched(ServiceName.parse("other"))), List.of(),
                 "", List.of(new Supervision(WEB, Supervision.Part.SERVICE, "", true),
                         new Supervision(WEB, Supervision.Part.INSTANCE, "n1", true),
-                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)));
+                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false);
 
         var effect = Effect.of(preview, config);
 
