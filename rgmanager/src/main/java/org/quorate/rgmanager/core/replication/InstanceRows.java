@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.replication;
 
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -111,11 +112,15 @@ record InstanceRows(Instances instances) {
                 .mapToLong(node -> instances.recordOn(node).transition()).min().orElseThrow());
     }
 
-    /** A victim's instance counts until it is fenced, so that no agent elects a new primary before. */
+    /**
+     * A victim's instance counts until it is fenced, so that no agent elects a new primary before. A new primary counts
+     * once it has started: a check of pgsql that sees one waits for what its promotion writes, and so holds that up.
+     */
     Stream<AgentView.Running> running() {
+        int primary = instances.head().is(STARTING) ? 0 : instances.head().holder();
         return instances.nodes(instances::mayRun).stream().flatMap(node -> resources(node).map(use ->
                 new AgentView.Running(instances.service(), use.resource().name(), agentOf(use), node,
-                        use.role() == Role.REPLICA && instances.head().holder() == node,
+                        use.role() == Role.REPLICA && primary == node,
                         instances.fault(node).isPresent() && instances.recordOn(node).is(STARTED))));
     }
 
