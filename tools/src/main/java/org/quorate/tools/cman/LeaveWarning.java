@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Member;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Prediction;
@@ -38,7 +39,13 @@ public final class LeaveWarning {
         var epoch = status.present();
         var others = epoch.members().stream().filter(member -> member.id().number() != status.nodeId()).toList();
         return epoch.quorate() && others.stream().anyMatch(member -> member.isIn(Keepers.OWNER))
-                && others.stream().mapToInt(Member::votes).sum() < epoch.quorum();
+                && others.stream().mapToInt(Member::votes).sum() < epoch.quorum() && !mayElect(status, others);
+    }
+
+    /** This node's qdiskd stops first. If it was the master, the disk has no votes until the others elect one. */
+    private static boolean mayElect(CmanReply.Status status, List<Member> others) {
+        return status.deviceVotes() == 0
+                && others.stream().anyMatch(member -> member.isIn(CmanRequest.LeaseDevice.GROUP));
     }
 
     private static Optional<String> of(Prediction prediction) {
