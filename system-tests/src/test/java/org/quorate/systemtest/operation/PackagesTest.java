@@ -87,13 +87,14 @@ class PackagesTest {
         assertInstalled();
         assertThat(sh("quorate setup solo amcluster1 -a none")).contains("solo is running", "Add a fence device");
 
+        // The next release replaces the deb that this Java comes from.
+        sh(Packages.UNPACK_JAVA + "; mkdir -p /tmp/jre/usr/lib; mv /usr/lib/jvm /tmp/jre/usr/lib");
         String before = sh("echo '# mine' >> /etc/sysconfig/cluster; pgrep java");
         machines.deliver(Packages.nextRelease("rpm"), machines.machine(1));
         assertThat(sh("rm /usr/lib/quorate/jdk; rpm -U *.rpm")).contains("keep running the previous version");
         assertThat(sh(CHOSEN_JAVA)).as("the trigger ran").isEqualTo(PRIVATE_JAVA);
         assertThat(sh("clustat -Q; grep -q mine /etc/sysconfig/cluster; pgrep java")).isEqualTo(before);
 
-        sh(Packages.UNPACK_JAVA + "; mkdir -p /tmp/jre/usr/lib; mv /usr/lib/jvm /tmp/jre/usr/lib");
         installRpm("jre", "AutoReqProv: no", "/usr/lib/jvm");
         assertThat(sh(CHOSEN_JAVA)).isEqualTo(SYSTEM_JAVA);
         sh("rpm -e jre");

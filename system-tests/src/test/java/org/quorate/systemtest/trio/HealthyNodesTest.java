@@ -172,13 +172,18 @@ class HealthyNodesTest {
         long settled = lines(1, LOG, "amcluster3 is fenced (watchdog");
         trio.blade(3).links(Links.NONE);
         trio.await("it is waited out", () -> lines(1, LOG, "amcluster3 is fenced (watchdog") > settled);
-        long exits = lines(1, LOG, "amcluster3 must exit");
+        long exits = linesOfSurvivors("amcluster3 must exit");
 
         trio.blade(3).links(Links.BOTH);
-        trio.await("it has returned", () -> lines(1, LOG, "amcluster3 must exit") > exits);
+        trio.await("it has returned", () -> linesOfSurvivors("amcluster3 must exit") > exits);
 
         assertThat(trio.at(1, "fence_tool", "ls").text()).containsPattern("victim count +0");
-        assertThat(lines(1, LOG, "ran without a watchdog")).isZero();
+        assertThat(linesOfSurvivors("ran without a watchdog")).isZero();
+    }
+
+    /** A node logs nothing of a round that it has not finished when the next one begins. */
+    private long linesOfSurvivors(String text) {
+        return lines(1, LOG, text) + lines(2, LOG, text);
     }
 
     @Test

@@ -110,8 +110,9 @@ class RecoveryTest {
     @Order(4)
     @Tag("nightly")
     void disableEndsARoundOfStartsThatTimeOut() {
+        // The first attempt must outlast the starts of two commands on a busy machine.
         add("slow", "autostart=\"0\"", "<ocf name=\"slow\" provider=\"heartbeat\" type=\"Delay\" startdelay=\"60\""
-                + " stopdelay=\"0\" mondelay=\"0\"><action name=\"start\" timeout=\"4\"/></ocf>");
+                + " stopdelay=\"0\" mondelay=\"0\"><action name=\"start\" timeout=\"20\"/></ocf>");
         trio.await("it is known", () -> trio.state("service:slow").equals("disabled"));
         var enable = CompletableFuture.supplyAsync(() -> trio.clusvcadm(1, "-e", "slow"));
         trio.await("the first attempt", () -> trio.state("service:slow").equals("starting 1"));
