@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.system.AtomicFile;
+import org.quorate.system.Boot;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DomainMark {
     private static final Logger LOG = LoggerFactory.getLogger(DomainMark.class);
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path file;
 
@@ -27,7 +27,7 @@ final class DomainMark {
     boolean isSet() {
         try {
             return Files.exists(file)
-                    && Files.readString(file, StandardCharsets.US_ASCII).equals(Files.readString(BOOT_ID));
+                    && Files.readString(file, StandardCharsets.US_ASCII).strip().equals(Boot.id());
         } catch (IOException unreadable) {
             LOG.warn("{}: cannot read: {}; run fence_tool join", file, unreadable.getMessage());
             return false;
@@ -36,7 +36,7 @@ final class DomainMark {
 
     void set() {
         try {
-            AtomicFile.write(file, Files.readAllBytes(BOOT_ID), 0600);
+            AtomicFile.write(file, (Boot.id() + "\n").getBytes(StandardCharsets.US_ASCII), 0600);
         } catch (IOException failed) {
             LOG.error("{}: cannot write: {}", file, failed.getMessage());
         }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.system.AtomicFile;
+import org.quorate.system.Boot;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StateMark {
     private static final Logger LOG = LoggerFactory.getLogger(StateMark.class);
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path file;
 
@@ -27,7 +27,7 @@ public final class StateMark {
     /** Why this node must not join, if an earlier start of the same boot ended while it held state. */
     public Optional<String> whyNot() throws IOException {
         boolean ofThisBoot = Files.exists(file)
-                && Files.readString(file, StandardCharsets.US_ASCII).equals(Files.readString(BOOT_ID));
+                && Files.readString(file, StandardCharsets.US_ASCII).strip().equals(Boot.id());
         if (!ofThisBoot) {
             return Optional.empty();
         }
@@ -44,7 +44,7 @@ public final class StateMark {
     public void set(boolean held) throws IOException {
         if (held) {
             Files.createDirectories(file.getParent());
-            AtomicFile.write(file, Files.readAllBytes(BOOT_ID), 0600);
+            AtomicFile.write(file, (Boot.id() + "\n").getBytes(StandardCharsets.US_ASCII), 0600);
             return;
         }
         try {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import org.quorate.system.Boot;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ResetTimer {
     private static final Logger LOG = LoggerFactory.getLogger(ResetTimer.class);
-    private static final Path UPTIME = Path.of("/proc/uptime");
     private static final Duration UPTIME_UNIT = Duration.ofMillis(10);
     private static final int LINE_WIDTH = 15;
     private static final String CANCELLED = "off";
@@ -74,9 +74,7 @@ final class ResetTimer {
 
     /** Moves the deadline to this long from now. */
     void renew(Duration timeout) throws IOException {
-        var uptime = Files.readString(UPTIME);
-        long now = Long.parseLong(uptime.substring(0, uptime.indexOf(' ')).replace(".", ""));
-        write(Long.toString(now + timeout.dividedBy(UPTIME_UNIT)));
+        write(Long.toString(Boot.uptime().plus(timeout).dividedBy(UPTIME_UNIT)));
     }
 
     /** Ends the script. The next timer gets a file of its own, which no earlier script has open. */
