@@ -143,7 +143,7 @@ public final class FenceDomain {
         heardNodes.install(epoch, todo);
         heldNodes.install(epoch, todo);
         race.install(epoch);
-        history.install(previous, view);
+        history.install(previous, view.self(), view.epoch());
         silentMembers.install(epoch);
         claims.clear();
         manual.install();

@@ -32,10 +32,10 @@ final class FenceHistory {
     }
 
     /** A member tells it unless enough members before it were in the domain in the last epoch too. */
-    void install(Epoch previous, DomainView view) {
+    void install(Epoch previous, NodeId self, Epoch present) {
         var before = previous.groupMembers(DomainView.GROUP);
-        tells = view.epoch().groupMembers(DomainView.GROUP).stream()
-                .filter(id -> id.compareTo(view.self()) < 0 && before.contains(id)).count() < TELLERS;
+        tells = present.groupMembers(DomainView.GROUP).stream()
+                .filter(id -> id.compareTo(self) < 0 && before.contains(id)).count() < TELLERS;
     }
 
     /** What this member tells the others in the present epoch. */

@@ -70,6 +70,8 @@ public final class World {
     boolean scriptsAreIdle;
     /** The nodes whose managers report themselves as of release 0.3.0. */
     final SortedSet<Integer> former = new TreeSet<>();
+    /** By node: until when its messages to the managers are held up. */
+    final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
     /** Whether the second locks of VMs are never in anybody's way. */
@@ -199,6 +201,9 @@ public final class World {
         switch (effect) {
             case ServicesEffect.JoinGroup _ -> node.at(time.soon(3), () -> membership.join(node));
             case ServicesEffect.LeaveGroup _ -> node.leaveGroup();
+            case ServicesEffect.Tell(long epoch, var message)
+                    when now().isBefore(heldUntil.getOrDefault(node.id, now())) ->
+                    node.at(heldUntil.get(node.id), () -> send(node, epoch, message));
             case ServicesEffect.Tell(long epoch, var message) -> send(node, epoch, message);
             case ServicesEffect.KillNode(var name, _) -> {
                 hear(node, effect.line());
