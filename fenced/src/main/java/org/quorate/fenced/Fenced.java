@@ -15,7 +15,6 @@ import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.StartFailure;
-import org.quorate.fencing.AgentCatalogue;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.ReadOnlyServer;
@@ -44,9 +43,7 @@ public final class Fenced {
         var ending = new AtomicBoolean();
         var cman = connect(context, loop, ending);
         try {
-            loop.set(new FencedLoop(new NodeId(cman.status().nodeId()), options, source, config,
-                    AgentCatalogue.of(context.paths()),
-                    new DomainMark(context.paths()), new FenceMemory(context.paths()))
+            loop.set(new FencedLoop(new NodeId(cman.status().nodeId()), options, source, config, context.paths())
                     .start(cman));
             cman.subscribe(true);
             // What came into force after the first reading and before we listened was told to nobody here.

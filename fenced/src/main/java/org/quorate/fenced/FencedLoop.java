@@ -17,6 +17,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.agent.KnownNodes;
 import org.quorate.fenced.agent.MethodRuns;
+import org.quorate.fenced.agent.PlugHandover;
 import org.quorate.fenced.core.FenceDomain;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -37,6 +38,7 @@ import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.slf4j.Logger;
@@ -66,16 +68,16 @@ final class FencedLoop implements Closeable {
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
 
-    FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first,
-            AgentCatalogue catalogue, DomainMark mark, FenceMemory memory) {
-        this.mark = mark;
-        this.memory = memory;
+    FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first, Paths paths) {
+        var catalogue = AgentCatalogue.of(paths);
+        this.mark = new DomainMark(paths);
+        this.memory = new FenceMemory(paths);
         this.options = options;
         this.source = source;
         this.config = new AtomicReference<>(first);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.agents = new MethodRuns(catalogue, nodes);
+        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths));
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         this.localRequests = new LocalRequests(loop::tell, decisions, checks,

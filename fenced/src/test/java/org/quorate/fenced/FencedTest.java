@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -212,6 +213,46 @@ class FencedTest {
 
         assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
         assertThat(switched()).containsExactly("off", "off", "off");
+    }
+
+    @Test
+    void theNextFencedSwitchesOnWhatAnInterruptedRebootHasSwitchedOff() throws Exception {
+        restartHalfwayThroughAReboot(false);
+
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        assertThat(switched()).containsExactly("reboot", "reboot");
+        assertThat(paths.runFolder().resolve("fenced.plugs")).doesNotExist();
+    }
+
+    @Test
+    void aNodeThatHasBeenAMemberSinceAnInterruptedRebootStaysOff() throws Exception {
+        restartHalfwayThroughAReboot(true);
+        cmand.fail();
+
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        assertThat(switched()).containsExactly("reboot", "off");
+    }
+
+    private void restartHalfwayThroughAReboot(boolean victimReturns) throws Exception {
+        twoMethods("on", "on");
+        awaitDecision("devices checked");
+        Files.writeString(trace("fence_first"), """
+                [ -z "$action" ] && mkdir "$0.once" || exit 0
+                echo off > "$0.power"
+                exec sleep 300
+                """, StandardOpenOption.APPEND);
+        cmand.fail();
+        await().atMost(Duration.ofSeconds(10))
+                .until(() -> Files.readString(trace("fence_first.power")), "off\n"::equals);
+        client.close();
+        fenced.close();
+        cmand.close();
+        cmand = new FakeCmand(paths);
+        if (!victimReturns) {
+            cmand.fail();
+        }
+        start();
+        join();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.quorate.fenced.agent;
 
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +30,12 @@ import org.slf4j.LoggerFactory;
 /** Runs methods against victims, each in a virtual thread of its own; all end with {@link #close}. */
 public final class MethodRuns implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRuns.class);
+    /** For stopped runs to find out what they have switched off. A rejoin waits little longer. */
+    private static final Duration LAST_QUERIES = Duration.ofSeconds(10);
 
     private final AgentCatalogue catalogue;
     private final KnownNodes nodes;
+    private final PlugHandover handover;
     private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
     private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
     /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
@@ -42,9 +46,10 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
-    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes) {
+    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover) {
         this.catalogue = catalogue;
         this.nodes = nodes;
+        this.handover = handover;
     }
 
     /** Starts a method; {@code then} is told its end by another thread. */
@@ -56,6 +61,7 @@ public final class MethodRuns implements Closeable {
         }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result));
         var plugs = plugs(what);
+        plugs.addAll(handover.take(what.victim(), method.get()));
         var earlier = Optional.ofNullable(switching.get(what.victim()));
         running.put(what.attempt(), run);
         var thread = Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
@@ -130,6 +136,7 @@ public final class MethodRuns implements Closeable {
     public void install(Epoch epoch) {
         switchedOff.keySet().retainAll(epoch.victims().stream().map(Victim::name).toList());
         epoch.names().forEach(held::remove);
+        handover.forget(epoch.names());
     }
 
     private Optional<FenceMethod> method(RunMethod what) {
@@ -194,5 +201,14 @@ public final class MethodRuns implements Closeable {
     public void close() {
         running.values().forEach(MethodRun::stop);
         asking.values().forEach(StatusCheck::stop);
+        long end = System.nanoTime() + LAST_QUERIES.toNanos();
+        try {
+            for (var thread : switching.values()) {
+                thread.join(Duration.ofNanos(end - System.nanoTime()));
+            }
+        } catch (InterruptedException never) {
+            Thread.currentThread().interrupt();
+        }
+        handover.leave(switchedOff);
     }
 }

@@ -39,7 +39,9 @@ class SwitchedOffTest {
                     echo '<action name="status"/><action name="metadata"/></actions></resource-agent>' ;;
                 action=status) [ "$(cat "$folder/power")" = on ] || { echo 'Status: OFF'; exit 2; } ;;
                 action=off) echo off > "$folder/power" ;;
-                *) echo on > "$folder/power" ;;
+                *)
+                    ! rm "$folder/hangs once" 2> /dev/null || { echo off > "$folder/power"; exec sleep 300; }
+                    echo on > "$folder/power" ;;
             esac
             """;
 
@@ -133,6 +135,24 @@ class SwitchedOffTest {
 
         awaitSettled();
         assertThat(powerCycles()).isGreaterThan(cycles);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aNodeIsSwitchedOnAlthoughFencedExitsHalfwayThroughItsReboot() throws Exception {
+        var survivor = hosts.getFirst();
+        Files.createFile(folder.resolve("hangs once"));
+        hosts.getLast().signal("fenced", "STOP");
+        hosts.getLast().killWithSupervisor("cmand");
+        await().atMost(LIMIT).until(() -> Files.readString(folder.resolve("power")), "off\n"::equals);
+
+        survivor.signal("fenced", "TERM");
+        await().atMost(LIMIT).until(() -> !survivor.lives("fenced"));
+        survivor.run("fenced").well();
+        assertThat(survivor.run("fence_tool", "join", "-w", "-t", "30").status()).isZero();
+
+        awaitSettled();
+        assertThat(folder.resolve("power")).hasContent("on");
     }
 
     private void awaitSettled() {
