@@ -27,14 +27,19 @@ final class CPrograms {
 
     private CPrograms() {}
 
-    /** A shell script on the node with this root, with the programs in PATH. Skips the test without a C compiler. */
-    static synchronized ProcessBuilder shell(Path root, String script) throws IOException, InterruptedException {
+    /** On a busy machine this takes minutes, so a test with a time limit calls it beforehand. */
+    static synchronized void build() throws IOException, InterruptedException {
         if (!built) {
             var build = new ProcessBuilder("sh", "-ec", BUILD, TREE.toString()).redirectErrorStream(true);
             build.environment().put("CFLAGS", SANITIZE ? SANITIZERS : "");
             output(build, 0);
             built = true;
         }
+    }
+
+    /** A shell script on the node with this root, with the programs in PATH. Skips the test without a C compiler. */
+    static ProcessBuilder shell(Path root, String script) throws IOException, InterruptedException {
+        build();
         assumeTrue(Files.exists(TREE), "needs a C compiler");
         var builder = new ProcessBuilder("sh", "-ec", script).redirectErrorStream(true);
         builder.environment().put("QUORATE_ROOT", root.toString());

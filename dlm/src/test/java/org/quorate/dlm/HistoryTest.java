@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,11 @@ class HistoryTest {
     private final List<Process> daemons = new ArrayList<>();
     /** Client i is on node i % 3 + 1. */
     private final List<Process> clients = new ArrayList<>();
+
+    @BeforeAll
+    static void compile() throws Exception {
+        CPrograms.build();
+    }
 
     @AfterEach
     void stop() throws Exception {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,11 @@ class LibdlmTest {
     @TempDir
     private Path directory;
     private ThreeDaemons daemons;
+
+    @BeforeAll
+    static void compile() throws Exception {
+        CPrograms.build();
+    }
 
     @BeforeEach
     void start() throws Exception {
