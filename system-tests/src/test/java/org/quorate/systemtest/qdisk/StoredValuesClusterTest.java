@@ -24,7 +24,7 @@ import org.quorate.systemtest.kit.Releases;
 class StoredValuesClusterTest {
     private static final String AGENT = """
             #!/bin/sh
-            role=$HA_RSCTMP/counter.role
+            role=%1$s/%2$s.role
             count() {
                 next=$(($(crm_attribute -t crm_config -n count -q -d 0) + 1))
                 ! crm_attribute -t crm_config -n count -v $next || echo $next >> %1$s/confirmed
@@ -60,7 +60,8 @@ class StoredValuesClusterTest {
         Files.createFile(folder.resolve("confirmed"));
         for (var host : cluster.hosts()) {
             var agents = Files.createDirectories(host.root().resolve("usr/lib/ocf/resource.d/test"));
-            AtomicFile.write(agents.resolve("Counter"), AGENT.formatted(folder).getBytes(UTF_8), 0755);
+            // The hosts share HA_RSCTMP, so each keeps its role in a file with its name.
+            AtomicFile.write(agents.resolve("Counter"), AGENT.formatted(folder, host.name()).getBytes(UTF_8), 0755);
             Files.createSymbolicLink(host.root().resolve("usr/libexec"), Build.TREE.resolve("usr/libexec"));
             host.with(cluster.configuration(1, token).replace("</rm>", SERVICE + "</rm>"));
         }
