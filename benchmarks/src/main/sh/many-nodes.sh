@@ -70,9 +70,19 @@ together() {
     one_epoch "$since" "$2"
 }
 
+# A ccsd joins its group in a later epoch than its node, and until then an update is refused.
+await_ccsds() {
+    local end=$((SECONDS + limit))
+    while grep -L 'all members have version' "$work"/n*/var/log/cluster/ccsd.log | grep -q .; do
+        [ $SECONDS -lt $end ] || { echo "  not all ccsds take part after $limit s"; return; }
+        sleep 1
+    done
+}
+
 update() {
-    local began=$SECONDS
     echo 'An update of cluster.conf:'
+    await_ccsds
+    local began=$SECONDS
     configuration 2 > "$work/next.conf"
     on 1 ccs_tool update "$work/next.conf" > "$work/update.out" 2>&1 || tail -n 3 "$work/update.out"
     echo "  $(grep -l 'config_version="2"' "$work"/n*/etc/cluster/cluster.conf | wc -l) nodes have it after" \
@@ -114,7 +124,7 @@ members() {
     measure org.quorate.benchmarks.ManyMembers "${MEMBERS:-128}" "${PROCESSES:-4}" "${ROUNDS:-5}"
 }
 
-export -f measure on mac host configuration one_epoch together update real_nodes members
+export -f measure on mac host configuration one_epoch together await_ccsds update real_nodes members
 export source tree work nodes busy token limit java
 user=
 [ "$(id -u)" = 0 ] || user='--user --map-root-user'
