@@ -97,7 +97,8 @@ final class UpdateInitiator {
         var without = local.epoch().members().stream().filter(m -> !m.isIn(Distribution.GROUP)).map(Member::name)
                 .toList();
         return without.isEmpty() ? Optional.empty() : Optional.of(new Refused("EHOSTDOWN", "no ccsd answers on "
-                + without, "start ccsd there, or take the node out of the cluster"));
+                + without, "try again if the node has just joined; otherwise start ccsd there, or take the node out "
+                + "of the cluster"));
     }
 
     private List<CcsdEffect> stageAtAll(UpdateProgress one, boolean dryRun) {

@@ -51,6 +51,23 @@ class DistributionTest {
     }
 
     @Test
+    void refusesAnUpdateUntilTheDaemonOfANewMemberIsInTheGroup() {
+        var cluster = new Wired(1, 2, 3);
+        cluster.outsideGroup.add(3);
+        cluster.epoch(1, true, 1, 2, 3);
+        cluster.ask(1, TWO);
+        cluster.deliverAll();
+        assertThat(cluster.answers).singleElement().asString()
+                .startsWith("update refused: no ccsd answers on [n3]; try again if the node has just joined");
+        assertThat(cluster.versions()).containsExactly(1, 1, 1);
+        cluster.outsideGroup.clear();
+        cluster.epoch(2, true, 1, 2, 3);
+        cluster.ask(1, TWO);
+        cluster.deliverAll();
+        assertThat(cluster.versions()).containsExactly(2, 2, 2);
+    }
+
+    @Test
     void anotherClustersFileAndALowerVersionAreRefusedByName() {
         var cluster = new Wired(1, 2);
         cluster.epoch(1, true, 1, 2);

@@ -38,6 +38,8 @@ final class Wired {
     final List<String> lines = new ArrayList<>();
     private final List<Integer> succeeded = new ArrayList<>();
     final List<Integer> diskFull = new ArrayList<>();
+    /** The nodes whose daemon is not in its group in the epochs from now on. */
+    final List<Integer> outsideGroup = new ArrayList<>();
     private final SortedMap<Long, Candidate> inHand = new TreeMap<>();
     private final SortedMap<Long, NodeId> askers = new TreeMap<>();
     private final SortedMap<Long, String> names = new TreeMap<>();
@@ -94,7 +96,7 @@ final class Wired {
     }
 
     void epoch(long number, boolean quorate, int quorum, List<Victim> victims, int... nodes) {
-        var members = Arrays.stream(nodes).mapToObj(Wired::member).toList();
+        var members = Arrays.stream(nodes).mapToObj(this::member).toList();
         present = new Epoch(number, members, quorate, quorum, members.size(), List.of(), List.of(), victims);
         // Who is not in it is alone with itself, and not quorate.
         cores.forEach((id, core) -> later(id, new CcsdEvent.EpochInstalled(present.has(id) ? present
@@ -102,9 +104,11 @@ final class Wired {
                 cores.size(), number)));
     }
 
-    private static Member member(int id) {
+    private Member member(int id) {
         var groups = new TreeMap<String, Long>();
-        groups.put(Distribution.GROUP, 1L);
+        if (!outsideGroup.contains(id)) {
+            groups.put(Distribution.GROUP, 1L);
+        }
         return new Member(new NodeId(id), new NodeName("n" + id), 1, 1, 1, groups, List.of(), 0);
     }
 
