@@ -21,8 +21,7 @@ install_tools() {
         iproute2 fence-agents telnet iputils-arping iputils-ping nftables psmisc e2fsprogs util-linux procps dash \
         apache2 mariadb-server postgresql bind9 bind9-dnsutils slapd ldap-utils samba tomcat10 \
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
-        gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap \
-        firewalld dbus-daemon tcpdump libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
+        gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap firewalld dbus-daemon tcpdump \
         chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material ansible-core ansible-lint
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 }
@@ -39,11 +38,13 @@ prepare() {
     rm -f system-tests/target/two-owners
 }
 
-# Also for the recipes, the guides and replicated services. PAF is only unpacked: its package would bring Pacemaker.
+# Also for the recipes, the guides, virtual machines and replicated services. PAF is only unpacked: its package would
+# bring Pacemaker.
 prepare_nightly() {
     prepare
     apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy \
         openssh-client gnupg apt-utils python3 createrepo-c rpm dnf debian-archive-keyring \
+        libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
         qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross
     # Debian has one version of PostgreSQL. Without micromamba, the tests of the newest are skipped, and that fails.
     if command -v micromamba > /dev/null && [ ! -e /opt/postgresql-newest ]; then

@@ -39,6 +39,7 @@ import org.quorate.wire.server.LocalAcceptor;
  * loopback addresses, and group messages through real sockets, but no network between them.
  */
 @Tag("alone")
+@Tag("nightly")
 @Tag("system")
 class ManyNodesTest {
     private static final Loopback NETWORK = Loopback.claim();

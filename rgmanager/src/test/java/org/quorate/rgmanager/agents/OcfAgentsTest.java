@@ -34,6 +34,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 /** Agents of the package resource-agents as they come, called as rgmanager calls them, on a node of their own. */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("servers")
+@Tag("nightly")
 @Tag("system")
 class OcfAgentsTest {
     private static final OcfFolder INSTALLED = new OcfFolder(Path.of("/usr/lib/ocf"));

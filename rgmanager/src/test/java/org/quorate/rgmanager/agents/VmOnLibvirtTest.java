@@ -28,6 +28,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("libvirt")
+@Tag("nightly")
 @Tag("system")
 class VmOnLibvirtTest {
     private static final String VM = """
