@@ -194,6 +194,11 @@ final class UpdateInitiator {
                 || !announced.get(member).has(mine.candidate())).toList();
         int votes = local.epoch().votes() - local.epoch().members().stream()
                 .filter(member -> without.contains(member.id())).mapToInt(Member::votes).sum();
+        if (votes < local.epoch().quorum() && local.members().equals(mine.members())) {
+            return refuse(new Refused("EAGAIN", "too few members have confirmed version " + mine.candidate().version()
+                    + " within " + Distribution.UPDATE_LIMIT.toSeconds() + " s; it may still come into force",
+                    "see ccs_tool status"));
+        }
         if (!local.mayDecide() || !local.active().equals(mine.candidate()) || local.rival().isPresent()
                 || votes < local.epoch().quorum()) {
             return refuse(doubtful(mine));

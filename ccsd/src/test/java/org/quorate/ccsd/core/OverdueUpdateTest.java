@@ -104,6 +104,16 @@ class OverdueUpdateTest {
     }
 
     @Test
+    void blamesNoChangeOfMembershipForSlowConfirmations() {
+        takeForce(ask(ASKED, TWO));
+        say(N1, TWO);
+        assertThat(waitForAlarms()).filteredOn(RefuseUpdate.class::isInstance).singleElement()
+                .satisfies(one -> assertThat(((RefuseUpdate) one).line()).contains(
+                        "too few members have confirmed version 2 within 30 s; it may still come into force"));
+        assertThat(core.active()).isEqualTo(TWO);
+    }
+
+    @Test
     void namesAMemberThatHangsBeforeTheCommit() {
         var begin = ask(ASKED, TWO);
         on(new CcsdEvent.PeerStaged(begin.update(), N1, Optional.empty()));
