@@ -2,11 +2,19 @@ package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.world.WorldEvent;
 
-/** One agent hangs while cluster.conf changes elsewhere. The other services of its node are looked after as usual. */
+/** An agent hangs. The other services of its node are looked after as usual, unless the node has lost quorum. */
 class HungAgentTest {
     private static final String CONF = Simulation.text("three-nodes.conf");
     private static final String WEB = "service:web";
@@ -55,5 +63,28 @@ class HungAgentTest {
             script.await("all services run", () -> script.site().services().stream()
                     .allMatch(service -> script.isStarted(service.text(), 2) || script.isStarted(service.text(), 3)));
         });
+    }
+
+    /** A service's three stops take more than 60 s together. All invariants must accept the reboot. */
+    @Test
+    void hungStopsAfterAnOutageRebootTheNodeThoughQuorumIsBack() {
+        var trace = new ArrayList<String>();
+        Simulation.of(1, "three-nodes.conf").tracedTo(trace::add).with(site -> {
+            var time = site.world().time();
+            time.after(Duration.ofSeconds(50), () -> {
+                var end = time.now().plus(Duration.ofSeconds(4));
+                site.world().happened(new WorldEvent.Disturbed(List.of(), end));
+                site.agents().hanging(1000);
+                eachLink(site, site.links()::cut);
+                time.at(end, () -> eachLink(site, site.links()::mend));
+            });
+        }).run(Duration.ofSeconds(120));
+        assertThat(String.join("\n", trace)).containsSubsequence("node1 rgmanager #1: Quorum Dissolved",
+                "node1 rgmanager Quorum Regained", "node1 rgmanager rebooting this node: services are still running");
+    }
+
+    private static void eachLink(Site site, BiConsumer<NodeId, NodeId> action) {
+        var nodes = site.nodes().stream().map(node -> node.machine().id()).toList();
+        nodes.forEach(from -> nodes.stream().filter(to -> !to.equals(from)).forEach(to -> action.accept(from, to)));
     }
 }

@@ -143,7 +143,7 @@ public final class ServiceAgents {
                 !call.type().equals("service"));
         watchers.forEach(watcher -> watcher.told(use.node(), service, use.resource(), use.operation()));
         boolean fails = chance.permille(failurePermille);
-        var takes = duration();
+        var takes = duration(use);
         if (use.real() && use.operation().equals("start")) {
             resources.started(use.node(), service, use.resource());
         }
@@ -179,9 +179,15 @@ public final class ServiceAgents {
                 .ifPresent(call -> call.cancel().run());
     }
 
-    private Duration duration() {
+    private Duration duration(Use use) {
         if (hangingPermille > 0 && chance.permille(hangingPermille)) {
-            return chance.between(SHORTEST_HANG, LONGEST_HANG);
+            var hang = chance.between(SHORTEST_HANG, LONGEST_HANG);
+            if (use.operation().equals("stop")) {
+                // The fault lasts as long as the call. rgmanager ends other calls that hold up an emergency stop, but a
+                // stop that hangs rightly gets the node rebooted.
+                world.happened(new WorldEvent.Disturbed(List.of(use.node()), world.time().now().plus(hang)));
+            }
+            return hang;
         }
         return chance.permille(slowPermille) ? chance.between(Duration.ofSeconds(1), Duration.ofSeconds(12))
                 : chance.between(Duration.ofMillis(3), longest);
