@@ -8,7 +8,7 @@ final class SizeRules {
     static final int TESTED = 1000;
     static final int MOST = 5000;
     /** The most nodes that have run together with all daemons. */
-    static final int TESTED_NODES = 32;
+    static final int TESTED_NODES = 64;
     /** Twice the number with which membership and updates are measured. */
     static final int MOST_NODES = 256;
 

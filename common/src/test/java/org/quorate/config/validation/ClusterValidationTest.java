@@ -280,7 +280,7 @@ class ClusterValidationTest {
     }
 
     @ParameterizedTest(name = "{0} nodes")
-    @CsvSource({"32,''", "33,warning many-nodes", "256,warning many-nodes", "257,error too-many-nodes"})
+    @CsvSource({"64,''", "65,warning many-nodes", "256,warning many-nodes", "257,error too-many-nodes"})
     void judgesTheNumberOfNodes(int count, String told) {
         assertThat(codes(validate(IntStream.rangeClosed(1, count)
                 .mapToObj(i -> "<clusternode name='n" + i + "' nodeid='" + i + "'/>")
