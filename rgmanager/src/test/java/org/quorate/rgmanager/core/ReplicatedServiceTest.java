@@ -27,7 +27,9 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A database on three nodes with an address on its primary. n1 has the best score, then n2. */
@@ -344,6 +346,24 @@ class ReplicatedServiceTest {
 
         cluster.act(UNFREEZE, "db", 0);
         cluster.pass(20);
+
+        assertPrimary(1, 1, 2, 3);
+    }
+
+    /** Restarted managers adopt the flags of what runs, and the service's own may be lost with an unstored order. */
+    @ParameterizedTest(name = "central {0}")
+    @ValueSource(booleans = {false, true})
+    void instanceIsNotLeftFrozenWithoutItsService(boolean central) {
+        start(central, "");
+        var manager = world.node(2).manager.orElseThrow();
+        var instance = manager.snapshot().records().stream()
+                .filter(one -> one.record().name().equals(ServiceName.parse("db@2"))).findFirst().orElseThrow();
+        world.carryOut(world.node(2), new ServicesEffect.Tell(world.node(2).epoch.number(), new GroupMessage.Write(
+                instance.record().flagged(true, false), instance.version() + 1, true, false, List.of())));
+        cluster.pass(1);
+
+        databases.state(world.node(2)).clear();
+        cluster.pass(60);
 
         assertPrimary(1, 1, 2, 3);
     }

@@ -166,7 +166,26 @@ final class LocalInstance {
         promoted |= instances.head().is(STARTING) && context.units().isPrimaryInTheWay(service)
                 && context.units().promotions(service).allMatch(TreeNode::inUse);
         answerAwaited();
+        followUnfrozenService();
         elect();
+    }
+
+    /**
+     * A restarted manager adopts the instance with its flag, but the service's own flag ends with an order that was not
+     * stored. Nobody would check the instance any more, and nothing would show why.
+     */
+    private void followUnfrozenService() {
+        var record = instances.recordOn(context.self());
+        if (record.frozen() && !instances.head().frozen() && record.is(STARTED, STOPPED) && !mayBeHandsOff()
+                && !context.ending() && workers.of(instance).isIdle()) {
+            workers.of(instance).accept(Job.own(ServiceRequest.UNFREEZE, 0, service + " is not frozen"));
+        }
+    }
+
+    /** That order freezes an instance alone. An incomplete table may lack it. */
+    private boolean mayBeHandsOff() {
+        return !context.attributes().isComplete() || context.isHandsOff(context.self())
+                || context.attributes().reservations().of(context.self()).services().contains(instance);
     }
 
     private void stopPrimaryFirst() {
