@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.OrderNames;
-import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.replication.Replication;
@@ -93,13 +91,12 @@ final class RecordUpdates {
     }
 
     private void keepStopOrder(ServiceRecord before, ServiceRecord after) {
+        var order = new StopOrder(context);
         if (StopOrder.isPlanned(before.state(), after.state())) {
-            new StopOrder(context).toStopHere(after.name()).forEach(dependent -> workers.of(dependent)
+            order.toStopHere(after.name()).forEach(dependent -> workers.of(dependent)
                     .accept(Job.ownForDependency("its dependency " + after.name() + " is about to stop")));
         }
-        Stream.concat(context.policy(after.name()).depend().stream(), context.configuration().relations()
-                        .instancesNeededBy(after.name()).map(on -> ReplicatedServices.instance(on, context.self())))
-                .forEach(on -> workers.find(on).ifPresent(Worker::dependentWritten));
+        order.concernedBy(after.name()).forEach(workers::reviewPause);
     }
 
     /** It was left running only since it was frozen. */

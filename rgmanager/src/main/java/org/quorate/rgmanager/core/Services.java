@@ -161,7 +161,7 @@ public final class Services {
         }
         do {
             lookAtChanges();
-        } while (context.parts().hasWoken() || reconciler.hasWork());
+        } while (context.parts().hasWoken() || workers.mayEndPauses() || reconciler.hasWork());
         if (!fencing.isUnderWay()) {
             part.endIfLeft();
         }
@@ -178,6 +178,7 @@ public final class Services {
         for (var woken = context.parts().takeWoken(); !woken.isEmpty(); woken = context.parts().takeWoken()) {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
+        workers.endPauses();
         router.look();
         orderRequests.look();
         orderCalls.look();

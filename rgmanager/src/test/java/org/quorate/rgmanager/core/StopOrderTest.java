@@ -104,14 +104,42 @@ class StopOrderTest {
     @Test
     void aStopThatHangsIsAwaitedForFiveMinutes() {
         start("");
-        world.durations.put("stop ip:10.0.0.3", Duration.ofHours(1));
 
-        ask(ServiceRequest.DISABLE, "db");
+        awaitAStopThatHangs();
 
-        pass(290);
+        pass(260);
         assertThat(running()).contains("db");
         pass(20);
         assertThat(running()).contains("app").doesNotContain("db");
+    }
+
+    @Test
+    void aDependentThatAnUpdateReleasesIsNotAwaited() {
+        start("");
+        awaitAStopThatHangs();
+
+        world.configure(() -> Fixture.configuration(2, 3, "", SERVICES.replace("queue service:db", "queue")));
+
+        pass(5);
+        assertThat(running()).contains("app").doesNotContain("db");
+    }
+
+    @Test
+    void noDependentIsAwaitedOnceStartsAreLocked() {
+        start("");
+        awaitAStopThatHangs();
+
+        world.ask(world.node(1), new RgRequest.SetLock(true));
+
+        pass(5);
+        assertThat(running()).contains("app").doesNotContain("db");
+    }
+
+    private void awaitAStopThatHangs() {
+        world.durations.put("stop ip:10.0.0.3", Duration.ofHours(1));
+        ask(ServiceRequest.DISABLE, "db");
+        pass(30);
+        assertThat(running()).contains("app", "db");
     }
 
     private void ask(ServiceRequest request, String service) {

@@ -49,6 +49,18 @@ public record StopOrder(ClusterState cluster) {
         return !goingFirst(service).isEmpty();
     }
 
+    /**
+     * The services whose stop on this member may wait for something else when this record changes: its dependencies,
+     * and the instance of a replicated service that it needs or belongs to.
+     */
+    public Stream<ServiceName> concernedBy(ServiceName written) {
+        var configuration = cluster.configuration();
+        var own = Stream.of(configuration.replicated().serviceOf(written)).filter(configuration.replicated()::has);
+        var instances = Stream.concat(configuration.relations().instancesNeededBy(written), own)
+                .map(service -> ReplicatedServices.instance(service, cluster.self()));
+        return Stream.concat(cluster.policy(written).depend().stream(), instances);
+    }
+
     /** While an administrator has locked starts, no service is stopped for its dependency. */
     private List<ServiceRecord> goingFirst(ServiceName service) {
         if (cluster.locked() && !cluster.ending()) {

@@ -351,10 +351,9 @@ final class StepRunner {
                 boolean heard = context.records().version(service) == version && record().equals(record);
                 go(heard ? write.then().get() : write);
             }
-            case WaitCondition.Pause _ -> lookAtPause();
             case WaitCondition.Lock _, WaitCondition.Alone _, WaitCondition.Nothing _, WaitCondition.Tree _,
-                    WaitCondition.Agent _, WaitCondition.Reply _, WaitCondition.AgentToDiscard _,
-                    WaitCondition.AllStopped _, WaitCondition.BetweenJobs _ -> {
+                    WaitCondition.Agent _, WaitCondition.Reply _, WaitCondition.Pause _,
+                    WaitCondition.AgentToDiscard _, WaitCondition.AllStopped _, WaitCondition.BetweenJobs _ -> {
                 // These go on as they were.
             }
         }
@@ -367,9 +366,15 @@ final class StepRunner {
         }
     }
 
+    /** Whether it pauses for something that has come. */
+    boolean mayEndPause() {
+        return waiting instanceof WaitCondition.Pause(_, var pause) && context.agreed()
+                && pause.condition().getAsBoolean();
+    }
+
     /** Goes on if what a pause awaits has come. */
     void lookAtPause() {
-        if (waiting instanceof WaitCondition.Pause(_, var pause) && pause.condition().getAsBoolean()) {
+        if (mayEndPause() && waiting instanceof WaitCondition.Pause(_, var pause)) {
             go(pause.then().get());
         }
     }

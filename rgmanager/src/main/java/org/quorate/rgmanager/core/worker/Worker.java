@@ -375,8 +375,11 @@ public final class Worker {
         emergency.resume();
     }
 
-    /** The record of a service that depends on this one was written. */
-    public void dependentWritten() {
+    boolean mayEndPause() {
+        return runner.mayEndPause();
+    }
+
+    void lookAtPause() {
         runner.lookAtPause();
     }
 

@@ -19,6 +19,7 @@ public final class Workers {
     private final Map<ServiceName, Worker> workers = new LinkedHashMap<>();
     private final Watchlist working;
     private final Watchlist stopping;
+    private final Watchlist paused;
 
     public Workers(CoreContext context, PeerCalls peerCalls, Worker.Endings endings) {
         this.context = context;
@@ -26,6 +27,7 @@ public final class Workers {
         this.endings = endings;
         working = context.changes().watch("working", service -> find(service).filter(w -> !w.isIdle()).isPresent());
         stopping = context.changes().watch("emergency", s -> find(s).filter(Worker::inEmergency).isPresent());
+        paused = context.changes().watch("paused", service -> find(service).filter(Worker::mayEndPause).isPresent());
         context.proposals(service -> find(service).flatMap(Worker::proposed));
         context.units().lockedTrees(service -> find(service).filter(worker -> worker.lock().isHeld())
                 .flatMap(Worker::configuration).flatMap(by -> by.root(service)));
@@ -59,6 +61,21 @@ public final class Workers {
 
     public boolean isIdle() {
         return !working.hasAny();
+    }
+
+    /** A record was written that the stop of this service may wait for. */
+    public void reviewPause(ServiceName service) {
+        paused.add(service);
+    }
+
+    /** Whether a worker pauses for something that has come. */
+    public boolean mayEndPauses() {
+        return paused.hasAny();
+    }
+
+    /** Lets those workers go on. */
+    public void endPauses() {
+        paused.take().forEach(service -> workers.get(service).lookAtPause());
     }
 
     /** The services whose workers wait for something that has happened already, a line each. */
