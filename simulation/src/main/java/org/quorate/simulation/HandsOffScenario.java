@@ -37,6 +37,8 @@ final class HandsOffScenario {
 
     /** The nodes on which mail has been frozen since it last started there. */
     private final Set<NodeId> frozenOn = new TreeSet<>();
+    /** Whether cluster.conf has been updated. */
+    private boolean edited;
 
     private HandsOffScenario() {}
 
@@ -44,7 +46,8 @@ final class HandsOffScenario {
         var scenario = new HandsOffScenario();
         return Scenario.checked(seed, " --hands-off", conf(seed, 1)).faults(Faults.all())
                 .with(site -> site.world().watch(scenario::followMail))
-                .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), scenario::pause), edits(seed)))
+                .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), HandsOffScenario::pause),
+                        new Fault("edit", Duration.ofSeconds(40), scene -> scenario.edit(seed, scene))))
                 .eventually(HandsOffScenario::notRunning);
     }
 
@@ -56,9 +59,14 @@ final class HandsOffScenario {
         return seed / 4 % 2 == 0 ? conf : Scenario.centrally(conf);
     }
 
-    private static Fault edits(long seed) {
-        return new Fault("edit", Duration.ofSeconds(40), scene -> scene.site().update(ClusterConfig.read(
-                conf(seed, scene.site().present().version() + 1).getBytes(UTF_8)).config().orElseThrow()));
+    private void edit(long seed, FaultContext scene) {
+        var site = scene.site();
+        site.update(ClusterConfig.read(conf(seed, site.present().version() + 1).getBytes(UTF_8)).config()
+                .orElseThrow());
+        if (!edited) {
+            edited = true;
+            site.world().time().at(scene.end(), () -> restartOutdatedMail(scene));
+        }
     }
 
     private static Optional<String> notRunning(Site site) {
@@ -70,7 +78,7 @@ final class HandsOffScenario {
     }
 
     /** The administrator does not wait for one step before the next. */
-    private void pause(FaultContext scene) {
+    private static void pause(FaultContext scene) {
         var chance = scene.chance();
         var time = scene.site().world().time();
         var all = scene.site().nodes();
@@ -89,9 +97,8 @@ final class HandsOffScenario {
         time.at(scene.end(), () -> endPauses(scene));
     }
 
-    private void endPauses(FaultContext scene) {
+    private static void endPauses(FaultContext scene) {
         give(scene, new ServiceOrder.HandsOn(0, false));
-        restartOutdatedMail(scene);
         scene.site().world().time().after(ROUND, () -> endPauses(scene));
     }
 
@@ -115,5 +122,6 @@ final class HandsOffScenario {
                         new Administrator(scene, false).order(manager, ServiceRequest.RESTART, MAIL));
             }
         }
+        site.world().time().after(ROUND, () -> restartOutdatedMail(scene));
     }
 }
