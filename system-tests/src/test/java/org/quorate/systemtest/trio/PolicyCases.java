@@ -3,6 +3,7 @@ package org.quorate.systemtest.trio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,25 @@ interface PolicyCases extends Cases {
         trio().says(2, 0, """
                 Local machine trying to enable service:db...Success
                 service:db is now running on amcluster2""", "-e", "db");
+        trio().awaitOn(1, "work:app");
+    }
+
+    @Test
+    @Order(5)
+    default void aStopGoesOnOnceItNeedNotWaitForItsDependent() {
+        trio().share("app.hangs", "");
+        var disabling = CompletableFuture.supplyAsync(() -> trio().clusvcadm(2, "-d", "db"));
+        trio().await("app stops", () -> trio().state("service:app").equals("stopping 1"));
+        assertThat(trio().where("work:db")).containsExactly(2);
+
+        trio().says(3, 0, "Resource groups locked", "-l");
+
+        assertThat(disabling.join().text()).endsWith("Success");
+        assertThat(trio().where("work:db")).isEmpty();
+        assertThat(trio().where("work:app")).containsExactly(1);
+        trio().unshare("app.hangs");
+        trio().says(3, 0, "Resource groups unlocked", "-u");
+        trio().clusvcadm(2, "-e", "db").text();
         trio().awaitOn(1, "work:app");
     }
 
