@@ -68,7 +68,7 @@ public final class Membership {
     private final GatheredNews news;
     private final Rounds rounds;
     private final RecordStorage storage;
-    private final Ordering ordering = new Ordering();
+    private final Ordering ordering;
     private final EpochConfirmation confirmation;
     private final GatheredComplaints complaints = new GatheredComplaints();
     private final ClientRequests requests;
@@ -95,6 +95,7 @@ public final class Membership {
         news = new GatheredNews(me);
         rounds = new Rounds(me, waiting, withdrawal, disk, news);
         storage = new RecordStorage(me, rounds, disk, confirmations);
+        ordering = new Ordering(me::hasNews);
         confirmation = new EpochConfirmation(me, ordering);
         requests = new ClientRequests(me, ordering, complaints, watchdog, news);
         commands = new VoteCommands(me, requests);
@@ -238,7 +239,7 @@ public final class Membership {
                 yield List.of();
             }
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
-            case Ordered ordered -> ordering.isNext(from, ordered) && !confirmation.silences(ordered.group())
+            case Ordered ordered -> ordering.takeIfNext(from, ordered) && !confirmation.silences(ordered.group())
                     ? deliver(ordered)
                     : List.of();
             case CmanMessage.Leaving(var standing) -> departing.hear(from, standing);

@@ -19,6 +19,10 @@ import org.quorate.cman.core.state.MembershipEvent;
 /**
  * Brings the group messages of an epoch into one order: its lowest node multicasts all of them, in the order in which
  * they reach it. What belongs to an epoch that is not installed here yet waits; what belongs to another is void.
+ *
+ * <p>The transport loses messages while views differ, and an epoch can outlast that. The daemons repeat in the next
+ * epoch what they have not heard, which would put a lost message after those that followed it. So nothing is passed on
+ * after a gap, and the epoch has to end.
  */
 final class Ordering {
     /** Messages of epochs not installed here yet, in arrival order; replayed after the next installation. */
@@ -31,37 +35,70 @@ final class Ordering {
     private boolean orderHere;
     /** The member with the lowest node id; null before the first epoch. */
     private Peer orderer;
+    /** The place of the last message that this node has sent in {@link #epoch}, as a member or as the orderer. */
+    private long sent;
+    /** The place of the last message of each member that the orderer has passed on in {@link #epoch}. */
+    private final TreeMap<Peer, Long> submitted = new TreeMap<>();
+    /** The place of the last message that was delivered here in {@link #epoch}. */
+    private long delivered;
+    /** Whether a message of {@link #epoch} is known to be lost. */
+    private boolean hasGap;
+    private final Runnable endEpoch;
 
     private record Arrived(Peer from, CmanMessage message) {}
 
-    /** Begins an epoch; gives what came too early for the last one, to be heard again. */
+    /** Before the first epoch. {@code endEpoch} is called once in an epoch that has lost a message. */
+    Ordering(Runnable endEpoch) {
+        this.endEpoch = endEpoch;
+    }
+
+    /** Begins an epoch. */
     void install(EpochId newEpoch, List<NodeReport> nodes, NodeId self) {
         epoch = newEpoch;
         members.clear();
         nodes.forEach(n -> members.put(n.peer(), n.id()));
         orderer = nodes.getFirst().peer();
         orderHere = nodes.getFirst().id().equals(self);
+        sent = 0;
+        submitted.clear();
+        delivered = 0;
+        hasGap = false;
     }
 
-    /** Sends a message in the present epoch. */
-    MembershipEffect send(NodeId self, String group, int to, byte[] payload) {
+    /** Sends a message in the present epoch. Only the orderer sends those of other nodes. */
+    MembershipEffect send(NodeId from, String group, int to, byte[] payload) {
         return orderHere
-                ? new Multicast(new Ordered(epoch, self, group, to, payload))
-                : new SendTo(orderer, new Submit(epoch, group, to, payload));
+                ? new Multicast(new Ordered(epoch, from, group, to, payload, ++sent))
+                : new SendTo(orderer, new Submit(epoch, group, to, payload, ++sent));
     }
 
     /** Brings a message into the order. */
     Optional<MembershipEffect> hear(Peer from, Submit submit) {
-        if (isEarly(from, submit.epoch(), submit) || !submit.epoch().equals(epoch) || !orderHere) {
+        if (isEarly(from, submit.epoch(), submit) || !submit.epoch().equals(epoch) || !orderHere || !isMember(from)
+                || !follows(submitted.getOrDefault(from, 0L), submit.place())) {
             return Optional.empty();
         }
-        return Optional.ofNullable(members.get(from))
-                .map(node -> new Multicast(new Ordered(epoch, node, submit.group(), submit.to(), submit.payload())));
+        submitted.put(from, submit.place());
+        return Optional.of(send(members.get(from), submit.group(), submit.to(), submit.payload()));
     }
 
-    /** Whether a message is next in the order of the present epoch. */
-    boolean isNext(Peer from, Ordered ordered) {
-        return !isEarly(from, ordered.epoch(), ordered) && ordered.epoch().equals(epoch) && from.equals(orderer);
+    /** Counts a message as delivered if it is next in the order of the present epoch, and returns whether it is. */
+    boolean takeIfNext(Peer from, Ordered ordered) {
+        if (isEarly(from, ordered.epoch(), ordered) || !ordered.epoch().equals(epoch) || !from.equals(orderer)
+                || !follows(delivered, ordered.place())) {
+            return false;
+        }
+        delivered = ordered.place();
+        return true;
+    }
+
+    /** Whether no message is missing between two places. Those of release 0.3.0 have no place, and are all taken. */
+    private boolean follows(long last, long place) {
+        if (place > last + 1 && !hasGap) {
+            hasGap = true;
+            endEpoch.run();
+        }
+        return place == 0 || place == last + 1;
     }
 
     EpochId epoch() {

@@ -93,7 +93,7 @@ class LargeClusterTest {
     @Test
     void orderedMessagesRoundTrip() throws Exception {
         var ordered = new CmanMessage.Ordered(new EpochId(7, new ViewId("creator", 9), 2), new NodeId(3), "fence", 0,
-                new byte[] {1, 2, 3});
+                new byte[] {1, 2, 3}, 5);
         var read = Cbor.read(Cbor.write(ordered), CmanMessage.Ordered.class);
         assertThat(read).usingRecursiveComparison().isEqualTo(ordered);
         var leaving = new CmanMessage.Leaving(standings().getFirst());

@@ -59,11 +59,20 @@ public sealed interface CmanMessage {
     /** The sender agrees to the record of this round, but its disk has not taken that yet. */
     record StillStoring(ViewId view, int round) implements CmanMessage {}
 
-    /** Hands a group message to the node that orders them. */
-    record Submit(EpochId epoch, String group, int to, byte[] payload) implements CmanMessage {}
+    /**
+     * Hands a group message to the node that orders them.
+     *
+     * @param place among those of its sender in this epoch, from 1; release 0.3.0 sends 0
+     */
+    record Submit(EpochId epoch, String group, int to, byte[] payload, long place) implements CmanMessage {}
 
-    /** A group message in its place in the order, from the node that orders them to all. */
-    record Ordered(EpochId epoch, NodeId from, String group, int to, byte[] payload) implements CmanMessage {}
+    /**
+     * A group message in its place in the order, from the node that orders them to all.
+     *
+     * @param place among all of this epoch, from 1; release 0.3.0 sends 0
+     */
+    record Ordered(EpochId epoch, NodeId from, String group, int to, byte[] payload, long place)
+            implements CmanMessage {}
 
     /** A node leaves and holds nothing any more; answered with {@link LeaveHeard}. */
     record Leaving(FailureRecord standing) implements CmanMessage {}
