@@ -26,6 +26,7 @@ import org.quorate.simulation.invariant.CutOffByMore;
 import org.quorate.simulation.invariant.FailedStartNeverRuns;
 import org.quorate.simulation.invariant.FencedBeforeRecovered;
 import org.quorate.simulation.invariant.FencedByRight;
+import org.quorate.simulation.invariant.GroupsHearNoGap;
 import org.quorate.simulation.invariant.Invariant;
 import org.quorate.simulation.invariant.LockOutlastsResources;
 import org.quorate.simulation.invariant.MemberOrVictim;
@@ -262,7 +263,7 @@ public final class Scenario {
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
                         quorum, claim, new OneDiskMaster(), new NobodyResumed(),
-                        locks, new FailedStartNeverRuns(),
+                        locks, new FailedStartNeverRuns(), new GroupsHearNoGap(),
                         new ConfirmedValuesLast()).eventually(new AtRest());
     }
 }

@@ -59,6 +59,8 @@ public final class Cmand implements GroupMember.Listener {
     private List<String> view = List.of();
     private Optional<Consumer<CmanReply>> awaitsQuiet = Optional.empty();
     private long lastClient;
+    /** The number of the epoch in force. */
+    private long epoch;
     /** When the last write of records ends; they follow each other. */
     private Moment written = Moment.START;
 
@@ -68,6 +70,8 @@ public final class Cmand implements GroupMember.Listener {
         private LocalConnection connection;
         private boolean subscribed;
         private long lastRequest;
+        /** The groups that it has joined, each with the epoch that was in force then. */
+        private final Map<String, Long> joinedIn = new TreeMap<>();
 
         Client(Consumer<CmanEvent> events) {
             this.events = events;
@@ -149,6 +153,7 @@ public final class Cmand implements GroupMember.Listener {
             client.asked.put(request, answer);
             client.connection.toServer(() -> {
                 client.subscribed |= what instanceof CmanRequest.Subscribe;
+                followGroups(client, what);
                 switch (what) {
                     case CmanRequest.AwaitQuiet() -> {
                         awaitsQuiet = Optional.of(reply -> client.connection.toClient(() -> answer.accept(reply)));
@@ -163,6 +168,20 @@ public final class Cmand implements GroupMember.Listener {
                 }
             });
         };
+    }
+
+    private void followGroups(Client client, CmanRequest request) {
+        if (request instanceof CmanRequest.JoinGroup join) {
+            client.joinedIn.put(join.group(), epoch);
+        } else if (request instanceof CmanRequest.Send(var group, long in, int to, var payload) && to == 0
+                && in == epoch && hasBeenIn(client, group)) {
+            node.site().world().happened(new WorldEvent.GroupTold(node.machine().id(), group, Site.numberOf(payload)));
+        }
+    }
+
+    /** Whether a client joined a group before the present epoch. */
+    private boolean hasBeenIn(Client client, String group) {
+        return client.joinedIn.getOrDefault(group, epoch) != epoch;
     }
 
     /** {@code cman_tool leave}. */
@@ -254,7 +273,7 @@ public final class Cmand implements GroupMember.Listener {
                     node.machine().runDirectory().remove(STATE);
                 }
             }
-            case MembershipEffect.RememberEpoch(var epoch) -> node.machine().disk().put(EPOCH, epoch);
+            case MembershipEffect.RememberEpoch(var number) -> node.machine().disk().put(EPOCH, number);
             case MembershipEffect.StoreRecords(var history, var ticket) -> store(history, ticket);
             case MembershipEffect.ReadConfiguration _ -> {
                 node.searchConfiguration();
@@ -294,14 +313,19 @@ public final class Cmand implements GroupMember.Listener {
     }
 
     private void tell(Client client, CmanEvent event) {
+        if (event instanceof CmanEvent.Delivered(var group, _, _, var payload) && hasBeenIn(client, group)) {
+            node.site().world().happened(new WorldEvent.GroupHeard(node.machine().id(), group, Site.numberOf(payload)));
+        }
         client.connection.toClient(() -> client.events.accept(event));
     }
 
     private void tellWorld(CmanEvent event) {
         var world = node.site().world();
         switch (event) {
-            case CmanEvent.EpochInstalled(var epoch) ->
-                    world.happened(new WorldEvent.EpochInstalled(node.machine().id(), epoch));
+            case CmanEvent.EpochInstalled(var installed) -> {
+                epoch = installed.number();
+                world.happened(new WorldEvent.EpochInstalled(node.machine().id(), installed));
+            }
             case CmanEvent.NodeFenced fenced when fenced.how().equals("watchdog") ->
                     world.happened(new WorldEvent.WaitedOut(node.machine().id(), fenced.node(), fenced.through()));
             case CmanEvent.NodeFenced fenced -> world.happened(new WorldEvent.ReportedFenced(

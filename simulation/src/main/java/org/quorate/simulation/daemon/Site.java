@@ -226,6 +226,11 @@ public final class Site {
     }
 
     public Object unpack(byte[] payload) {
-        return payloads.get(ByteBuffer.wrap(payload).getInt());
+        return payloads.get(numberOf(payload));
+    }
+
+    /** What tells a packed message from all others. */
+    static int numberOf(byte[] payload) {
+        return ByteBuffer.wrap(payload).getInt();
     }
 }

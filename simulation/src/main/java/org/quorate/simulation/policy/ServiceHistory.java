@@ -33,6 +33,7 @@ final class ServiceHistory {
 
     private void happened(WorldEvent happening) {
         switch (happening) {
+            case WorldEvent.GroupTraffic _ -> { /* too many to keep */ }
             case WorldEvent.Explaining explaining -> all.add(new Past(world.time().now(), explaining));
             case WorldEvent.EpochInstalled(var node, var epoch) -> installed(node, epoch);
             case WorldEvent.PoweredOn _, WorldEvent.PoweredOff _, WorldEvent.ResourceStarted _,
@@ -85,7 +86,7 @@ final class ServiceHistory {
                     WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
-                    WorldEvent.CountRead _, WorldEvent.Disturbed _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
         });
     }
 
@@ -112,7 +113,7 @@ final class ServiceHistory {
             case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
-                    WorldEvent.CountRead _, WorldEvent.Disturbed _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
         };
     }
 

@@ -50,7 +50,7 @@ public sealed interface WorldEvent {
     /** A cmand was told that a node's failures through an epoch are settled. */
     record ReportedFenced(NodeId at, NodeId node, long through, String how, NodeId by) implements WorldEvent {}
 
-    /** What explains something else, and breaks no rule while it happens. */
+    /** What explains something else, or concerns only a rule of its own. */
     sealed interface Explaining extends WorldEvent {}
 
     /** A fence agent switched a suspended machine on, which goes on with the memory that it had. */
@@ -70,6 +70,15 @@ public sealed interface WorldEvent {
 
     /** An agent has read that count as its node is promoted. */
     record CountRead(NodeId node, long count) implements Explaining {}
+
+    /** The messages of the daemons' groups. */
+    sealed interface GroupTraffic extends Explaining {}
+
+    /** A daemon has given its cmand a message for its whole group, in that cmand's epoch. No number comes twice. */
+    record GroupTold(NodeId node, String group, int message) implements GroupTraffic {}
+
+    /** A cmand has passed a message to a daemon that has been in the group since the epoch began. */
+    record GroupHeard(NodeId node, String group, int message) implements GroupTraffic {}
 
     /** The administrator gave an order for a service. */
     record Ordered(ServiceRequest order, String service) implements Explaining {}
