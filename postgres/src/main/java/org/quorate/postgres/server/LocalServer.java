@@ -103,12 +103,20 @@ public final class LocalServer {
                 reload();
             }
         }
-        var receiver = found.receiver().isEmpty() ? Server.Receiver.NONE
-                : found.streams() ? Server.Receiver.STREAMING : Server.Receiver.CONNECTING;
         long replaying = found.segment().filter(_ -> data.content() == Data.Content.DATABASE)
                 .map(name -> ControlFile.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
         return new Server(phase, Files.exists(serving), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
-                new Server.Helpers(receiver, found.senders(), replaying), sessions.checkpoints(), session);
+                new Server.Helpers(receiver(session.isPresent()), found.senders(), replaying), sessions.checkpoints(),
+                session);
+    }
+
+    /** A receiver's title says "streaming" only after its first new WAL, which an idle primary may never send. */
+    private Server.Receiver receiver(boolean answers) {
+        if (found.receiver().isEmpty()) {
+            return Server.Receiver.NONE;
+        }
+        return found.streams() || answers && sessions.receives() ? Server.Receiver.STREAMING
+                : Server.Receiver.CONNECTING;
     }
 
     private Phase phase(Data data) throws IOException {

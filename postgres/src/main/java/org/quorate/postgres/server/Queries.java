@@ -27,6 +27,11 @@ record Queries(Sql sql, int version) {
             select pg_last_wal_receive_lsn() - '0/0', pg_last_wal_replay_lsn() - '0/0',
                 (select wait_event from pg_stat_activity where backend_type = 'startup'), pg_is_wal_replay_paused(),
                 current_setting('primary_conninfo') <> ''""";
+    /** A receiver that is at work has no wait event. The last line leaves out a copy that is ahead of its source. */
+    private static final String RECEIVING = """
+            select count(*) > 0 from pg_stat_wal_receiver join pg_stat_activity using (pid)
+            where status = 'streaming' and coalesce(wait_event, 'WalReceiverMain') = 'WalReceiverMain'
+                and greatest(receive_start_lsn, latest_end_lsn) >= pg_last_wal_replay_lsn()""";
     private static final String FILES = """
             select lower(name), setting, sourcefile, sourceline, error from pg_file_settings order by seqno""";
     /** It goes by the files, so it needs no reload. A setting that was removed from them is named only in the error. */
@@ -66,6 +71,11 @@ record Queries(Sql sql, int version) {
                     case "RecoveryWalStream" -> Session.Activity.WAITING;
                     default -> Session.Activity.WORKING;
                 }, row.getBoolean(4), row.getBoolean(5)));
+    }
+
+    /** Whether the WAL receiver streams, even if its source has had nothing new to send. */
+    boolean receives() throws SQLException {
+        return sql.row(RECEIVING, row -> row.getBoolean(1));
     }
 
     /**

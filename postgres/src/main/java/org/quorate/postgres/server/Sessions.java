@@ -139,6 +139,16 @@ final class Sessions {
         password = current;
     }
 
+    /** See {@link Queries#receives}; false without a connection. */
+    boolean receives() {
+        try {
+            return queries.isPresent() && queries.get().receives();
+        } catch (SQLException failure) {
+            lose(failure, false);
+            return false;
+        }
+    }
+
     /** Empty without a connection. */
     Optional<String> loadTime() {
         try {

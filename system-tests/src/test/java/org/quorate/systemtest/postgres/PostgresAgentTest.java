@@ -54,6 +54,23 @@ class PostgresAgentTest extends OnPostgresNodes {
         assertThat(a.log()).contains("rewinding").doesNotContain("cloning");
     }
 
+    /** After a switch to a new segment, the primary has not even old WAL to send. */
+    @ParameterizedTest
+    @ValueSource(strings = {"insert into t values (1)", "select pg_switch_wal()"})
+    void aReplicaThatReturnsToAnIdlePrimaryIsLeftAlone(String lastWrite) throws IOException {
+        create(2, "on").form();
+        a.sql(lastWrite);
+
+        // PostgreSQL writes a little by itself, so only a round without new WAL counts.
+        cluster.checkUntil(() -> {
+            String replayed = b.sql("select pg_last_wal_replay_lsn()");
+            b.restart();
+            cluster.awaitSynchronous(b);
+            return replayed.equals(a.sql("select pg_current_wal_lsn()"));
+        });
+        assertThat(b.log()).doesNotContain("restarting the server");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"select pg_wal_replay_pause()", "alter system set recovery_min_apply_delay = '1h'"})
     void anElectionEndsAPauseOrDelayOfTheReplay(String statement) throws IOException {

@@ -34,7 +34,7 @@ public record Server(Phase phase, boolean ours, boolean silent, int port, Wiring
     public enum Checkpoints { NONE, RUNNING, DONE }
 
     /**
-     * The server's own processes, as far as they can be seen without a connection.
+     * The server's own processes. Only a receiver that has got no new WAL needs a connection to be seen streaming.
      *
      * @param senders   how many stream WAL to the cluster's replicas
      * @param replaying the start of the WAL segment that the startup process reads; 0 if that is not known
