@@ -160,7 +160,9 @@ public final class LocalServer {
                 asStandby ? directory.controlFile().limits() : new TreeMap<>());
         config.write(Wiring.DETACHED, self);
         wiring = Wiring.DETACHED;
-        Postmaster.removeLocks(resource.data());
+        var sockets = config.read(directory.version(), List.of("port", "unix_socket_directories"));
+        StaleLocks.remove(resource.data(), Integer.parseInt(sockets.get("port")),
+                sockets.get("unix_socket_directories"));
         directory.prepareStart(asStandby);
         // The shell notes the pid, so that no server runs without the note if the supervisor dies now.
         Files.writeString(serving, "");

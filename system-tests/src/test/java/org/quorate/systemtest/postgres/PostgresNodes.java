@@ -280,7 +280,7 @@ final class PostgresNodes implements AutoCloseable {
             processes.forEach(ProcessHandle::destroyForcibly);
             await().until(() -> processes.stream()
                     .noneMatch(one -> Files.exists(Path.of("/proc/" + one.pid(), "cwd"))));
-            sh("rm -r " + root + "/run");
+            sh("rm -r " + root + "/run && rm -f " + root + "/.s.PGSQL.*");
             online = false;
             started = false;
             values.keySet().removeIf(key -> key.node().equals(name));
