@@ -39,7 +39,7 @@ public final class ChangePreview {
             Map<String, List<String>> lacking) {
         this.old = old;
         this.next = next;
-        this.state = state;
+        this.state = state.withoutRemoved(old, next);
         causes = ChangeCauses.between(old, next);
         changed = KnownFailures.changedBy(causes, next);
         failures = new KnownFailures(lacking).without(changed);

@@ -44,7 +44,7 @@ public final class ServiceForecast {
      */
     public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, Optional<ServiceConfiguration> draft,
             Map<String, List<String>> lacking) {
-        var cluster = new Rehearsal(running, now, 0);
+        var cluster = new Rehearsal(running, now.withoutRemoved(running, draft.orElse(running)), 0);
         if (now.managers().isEmpty()) {
             cluster.join(running.nodes().keySet());
         }
@@ -61,7 +61,7 @@ public final class ServiceForecast {
         before.replaceAll((service, then) -> then.obstacle().isPresent() && present.containsKey(service)
                 && present.get(service).runs() ? present.get(service) : then);
         configuration = cluster.configuration();
-        state = cluster.snapshot().withoutRemoved(configuration::has);
+        state = cluster.snapshot().withoutRemoved(configuration);
         earlierScripts = cluster.scripts();
     }
 

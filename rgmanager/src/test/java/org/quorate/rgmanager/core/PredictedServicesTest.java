@@ -211,6 +211,21 @@ class PredictedServicesTest {
     }
 
     @Test
+    void draftThatBringsBackARemovedServiceFindsItsRecord() throws IOException {
+        String both = services("first1; only2");
+        start(4, 3, false, both);
+        cluster.act(ServiceRequest.DISABLE, "b", 0);
+        cluster.update(services("first1"));
+        cluster.pass(10);
+        var predicted = predict(lossOf("n1"), Optional.of(Fixture.configuration(9, 3, both)));
+
+        cluster.update(both);
+        cluster.pass(10);
+        assertThat(predicted).isEqualTo(predict(lossOf("n1"), Optional.empty()));
+        assertThat(words(predicted)).endsWith("; disabled");
+    }
+
+    @Test
     void spareReplacesALostInstance() throws IOException {
         start(4, 3, false, DB.replace("all", "2"));
         var lost = "n" + cluster.nodeOf("db");

@@ -5,8 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import org.quorate.api.rgmanager.ServiceName;
+import java.util.stream.Stream;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -14,6 +13,7 @@ import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Promotion;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /**
  * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent.
@@ -36,10 +36,11 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 attributesOf(context), context.attributes().isComplete());
     }
 
-    /** The same without the records of services that cluster.conf no longer has and that no node holds. */
-    public ManagerSnapshot withoutRemoved(Predicate<ServiceName> configured) {
+    /** The same without the records of services that none of these configurations has and that no node holds. */
+    public ManagerSnapshot withoutRemoved(ServiceConfiguration... configurations) {
         return new ManagerSnapshot(managers, silent, victims, locked, records.stream()
-                .filter(one -> one.record().holder() != 0 || configured.test(one.record().name())).toList(),
+                .filter(one -> one.record().holder() != 0 || Stream.of(configurations)
+                        .anyMatch(configuration -> configuration.has(one.record().name()))).toList(),
                 attributes, complete);
     }
 
