@@ -114,6 +114,8 @@ class OrdinaryTroubleTest {
     }
 
     private static void run(Cell cell, Fault fault, Cluster cluster, boolean last) throws IOException {
+        // A node's return takes twice as long with each failure in a row, so faults must not count against later ones.
+        cluster.nodes().forEach(node -> Upkeep.sh(node, "rm -f /run/cman.failure /var/lib/cluster/cman.failure"));
         fault.before().accept(cluster);
         Blade owner = cluster.owner().orElseThrow();
         var bootsBefore = cluster.boots();
