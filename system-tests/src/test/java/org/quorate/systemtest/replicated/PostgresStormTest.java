@@ -32,7 +32,9 @@ class PostgresStormTest {
             archive_command = 'f=/srv/shared/wal/%f; gzip -1 < %p > $f.new && mv $f.new $f'
             restore_command = 'sleep 0.1; test -e /srv/shared/wal/%f && gunzip < /srv/shared/wal/%f > %p'""";
 
-    private final Random random = new Random(Long.getLong("quorate.seed", System.currentTimeMillis()));
+    private final int strikes = Integer.getInteger("quorate.strikes", 16);
+    private final long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
+    private final Random random = new Random(seed);
     private Nodes nodes;
 
     private enum Strike {
@@ -44,6 +46,7 @@ class PostgresStormTest {
     @Test
     void noCommitIsLostAndTheReplicasComeBack(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster", "nft");
+        System.out.println("-Dquorate.strikes=" + strikes + " -Dquorate.seed=" + seed);
         try (var started = new Nodes(folder, "postgres-storm")) {
             nodes = started;
             nodes.awaitBoot();
@@ -60,7 +63,7 @@ class PostgresStormTest {
             var looks = new ConcurrentLinkedQueue<String>();
             Thread.ofPlatform().daemon().name("primaries").start(() -> watch.inputReader().lines().forEach(looks::add));
             try (var commits = new Commits(nodes)) {
-                for (int count = 1; count <= Integer.getInteger("quorate.strikes", 16); count++) {
+                for (int count = 1; count <= strikes; count++) {
                     strike(count, commits);
                     TwoOwners.assertNone(looks.stream().filter(look -> !look.equals("one")).toList());
                 }
