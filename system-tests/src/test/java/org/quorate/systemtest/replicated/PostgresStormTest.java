@@ -97,7 +97,9 @@ class PostgresStormTest {
         switch (strike) {
             case POWER_CUT -> {
                 nodes.blade(node).powerOff();
-                nodes.await("the loss", () -> !nodes.clustat().matches("(?s).*node" + node + " +(primary|replica).*"));
+                // fenced switches off a node that it has found off, even one that has begun to boot since.
+                nodes.await("the fencing", () -> nodes.run(node % 3 + 1, "fence_tool ls").out()
+                        .contains("member count  2\nvictim count  0\n"));
                 nodes.blade(node).powerOn();
             }
             case POWER_CUT_OF_ALL -> {

@@ -176,7 +176,7 @@ class StormTest {
         Blade blade = trio.blade(node);
         if (!blade.isOn()) {
             tell(blade + " is given power");
-            blade.powerOn();
+            tryToBoot(blade);
         }
         boolean takesPart = false;
         for (JsonNode one : trio.seen(node).path("nodes")) {
@@ -187,8 +187,17 @@ class StormTest {
         } else if (System.nanoTime() - alive[node - 1] > BOOT.toNanos()) {
             tell(blade + " is booted again");
             blade.powerOff();
-            blade.powerOn();
+            tryToBoot(blade);
             alive[node - 1] = System.nanoTime();
+        }
+    }
+
+    /** The node may still be a victim, so fenced can cut its boot short. The next look then finds it off. */
+    private void tryToBoot(Blade blade) {
+        try {
+            blade.powerOn();
+        } catch (IllegalStateException e) {
+            tell(e.getMessage());
         }
     }
 }
