@@ -35,7 +35,7 @@ prepare() {
     }
     # The linter and the browser tests need these packages.
     (cd conga/web && npm ci --ignore-scripts --no-audit --no-fund)
-    rm -f system-tests/target/two-owners
+    rm -f system-tests/target/violations
 }
 
 # Also for the recipes, the guides, virtual machines and replicated services. PAF is only unpacked: its package would

@@ -13,8 +13,8 @@
   <properties>
     <!-- How many test classes run at a time. Most of them wait for timeouts, and need less than a core. -->
     <quorate.forks>3</quorate.forks>
-    <!-- Written by the test kit's TwoOwners. -->
-    <quorate.two-owners>${project.build.directory}/two-owners</quorate.two-owners>
+    <!-- Written by the test kit's Violations. -->
+    <quorate.violations>${project.build.directory}/violations</quorate.violations>
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>
@@ -79,7 +79,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>forget-two-owners</id>
+            <id>forget-violations</id>
             <phase>process-test-classes</phase>
             <goals>
               <goal>exec</goal>
@@ -88,13 +88,13 @@
               <executable>rm</executable>
               <arguments>
                 <argument>-f</argument>
-                <argument>${quorate.two-owners}</argument>
+                <argument>${quorate.violations}</argument>
               </arguments>
             </configuration>
           </execution>
           <execution>
             <!-- A watch may see two owners after the last assertion of its test. -->
-            <id>no-two-owners</id>
+            <id>no-violations</id>
             <phase>verify</phase>
             <goals>
               <goal>exec</goal>
@@ -103,8 +103,8 @@
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>if [ -s "$0" ]; then echo "Tests saw two owners:"; cat "$0"; exit 1; fi</argument>
-                <argument>${quorate.two-owners}</argument>
+                <argument>if [ -s "$0" ]; then echo "Safety violations:"; cat "$0"; exit 1; fi</argument>
+                <argument>${quorate.violations}</argument>
               </arguments>
             </configuration>
           </execution>

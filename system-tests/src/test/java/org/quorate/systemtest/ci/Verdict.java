@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The summary at the end of a part of CI. Flakes are listed. A failure, two owners, a skip that
+ * The summary at the end of a part of CI. Flakes are listed. A failure, a safety violation, a skip that
  * {@code .ci/expected-skips} does not name, or a part without tests fails it.
  *
- * @param twoOwners the findings of the test kit's {@code TwoOwners}
+ * @param violations the findings of the test kit's {@code Violations}
  */
-public record Verdict(List<TestResult> results, List<String> expectedSkips, List<String> twoOwners) {
+public record Verdict(List<TestResult> results, List<String> expectedSkips, List<String> violations) {
     /**
      * {@code Verdict SOURCE-TREE REPORT-NAME} judges the reports of that name, and exits with 1 if they fail. With
      * {@code --failed-classes} after that, it prints the classes to run again, as Surefire's list of includes.
@@ -38,8 +38,9 @@ public record Verdict(List<TestResult> results, List<String> expectedSkips, List
                 .forEach(results::add);
         var expectedSkips = Files.readAllLines(home.resolve(".ci/expected-skips")).stream().map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> line.split("\\s")[0]).toList();
-        Path twoOwners = home.resolve("system-tests/target/two-owners");
-        return new Verdict(results, expectedSkips, Files.exists(twoOwners) ? Files.readAllLines(twoOwners) : List.of());
+        Path violations = home.resolve("system-tests/target/violations");
+        return new Verdict(results, expectedSkips,
+                Files.exists(violations) ? Files.readAllLines(violations) : List.of());
     }
 
     /** A failure may need the cases before it, so only a rerun in which the whole class passes makes it a flake. */
@@ -86,14 +87,14 @@ public record Verdict(List<TestResult> results, List<String> expectedSkips, List
 
     boolean passed() {
         return !results.isEmpty() && with(TestResult.Outcome.FAILED).isEmpty() && unexpectedSkips().isEmpty()
-                && twoOwners.isEmpty();
+                && violations.isEmpty();
     }
 
     String text() {
         return section("Flakes (failed, then passed)", with(TestResult.Outcome.FLAKY))
                 + section("Failures", with(TestResult.Outcome.FAILED))
                 + section("Skips that .ci/expected-skips does not name", unexpectedSkips())
-                + section("Two owners", twoOwners)
+                + section("Safety violations", violations)
                 + "%d tests, %d skipped: %s%n".formatted(results.size(), with(TestResult.Outcome.SKIPPED).size(),
                         passed() ? "passed" : "FAILED");
     }

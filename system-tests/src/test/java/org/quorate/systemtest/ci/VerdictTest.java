@@ -73,13 +73,14 @@ class VerdictTest {
     }
 
     @Test
-    void twoOwnersFailThoughTheRerunPassed() throws IOException {
+    void violationsFailThoughTheRerunPassed() throws IOException {
         run("nodes", "moves!");
         run("nodes.again", "moves");
-        write("system-tests/target/two-owners", "x.Trio#boot: web on [am1, am2]\n");
+        write("system-tests/target/violations", "x.Trio#boot: web on [am1, am2]\n");
 
         assertThat(Verdict.of(home, "nodes").passed()).isFalse();
-        assertThat(Verdict.of(home, "nodes").text()).contains("Two owners: 1\n  x.Trio#boot: web on [am1, am2]\n");
+        assertThat(Verdict.of(home, "nodes").text())
+                .contains("Safety violations: 1\n  x.Trio#boot: web on [am1, am2]\n");
     }
 
     @Test

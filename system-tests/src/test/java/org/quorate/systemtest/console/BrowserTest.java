@@ -17,7 +17,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Sites;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 @Tag("installed")
 @Tag("alone")
@@ -145,7 +145,7 @@ class BrowserTest {
                 machines.sh(machines.machine(1), "id luci || useradd -r luci; /etc/init.d/luci start");
                 Browser.run(machines.machine(1).place(), scenario + ".mjs",
                         line -> serve(machines, line.split(" ", 3)));
-                TwoOwners.assertNone(machines.twice());
+                Violations.assertNone(machines.twice());
             } finally {
                 machines.report(Browser.PICTURES.resolve(scenario));
             }

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.quorate.demo.site.Blade;
 
-/** A thread that keeps checking for resources that run twice, and reports each finding to {@link TwoOwners}. */
+/** A thread that keeps checking for resources that run twice, and reports each finding to {@link Violations}. */
 public final class OwnerWatch implements AutoCloseable {
     private final List<String> twice = new CopyOnWriteArrayList<>();
     private final AtomicLong looks = new AtomicLong();
@@ -19,10 +19,10 @@ public final class OwnerWatch implements AutoCloseable {
 
     /** Starts to watch; {@code check} describes the resources that run twice at the moment. */
     public OwnerWatch(Duration interval, Supplier<List<String>> check) {
-        this(interval, check, TwoOwners.ofCallingTest(TwoOwners.FILE));
+        this(interval, check, Violations.ofCallingTest(Violations.FILE));
     }
 
-    OwnerWatch(Duration interval, Supplier<List<String>> check, TwoOwners findings) {
+    OwnerWatch(Duration interval, Supplier<List<String>> check, Violations findings) {
         thread = Thread.ofPlatform().name("owner-watch").daemon().start(() -> {
             while (!closing) {
                 List<String> found = check.get();

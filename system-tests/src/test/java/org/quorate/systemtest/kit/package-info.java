@@ -8,7 +8,7 @@
  *   <li>{@code Machines}: whole machines with a file system, a pid 1 and a power switch.
  * </ul>
  *
- * <p>{@code Needs} skips a test that cannot run here. {@code TwoOwners} fails
- * the build if a test sees two owners. The kit knows no particular test.
+ * <p>{@code Needs} skips a test that cannot run here. {@code Violations} fails the build if a test sees two owners or a
+ * lost commit. The kit knows no particular test.
  */
 package org.quorate.systemtest.kit;

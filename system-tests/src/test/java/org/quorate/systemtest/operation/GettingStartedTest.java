@@ -17,7 +17,7 @@ import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Reader;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /**
  * Runs every command of docs/getting-started.md, administration.md and upgrade.md, as written, on three fresh Debian
@@ -140,7 +140,7 @@ class GettingStartedTest {
     private List<Blade> addressHolders() {
         var holders = machines.all().stream()
                 .filter(machine -> machines.sh(machine, "ip -brief address").contains("192.168.100.30/")).toList();
-        TwoOwners.assertNone(holders.size() > 1 ? List.of("the address on " + holders) : List.of());
+        Violations.assertNone(holders.size() > 1 ? List.of("the address on " + holders) : List.of());
         return holders;
     }
 }

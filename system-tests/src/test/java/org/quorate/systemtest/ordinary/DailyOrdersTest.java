@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Orders and repairs beside other work, on three nodes with the default timeouts. */
 @Tag("installed")
@@ -44,7 +44,7 @@ class DailyOrdersTest extends OneCluster {
     void removeServices() {
         apply("");
         sh(owner(), "clusvcadm --wait");
-        TwoOwners.assertNone(cluster.service().twoOwners());
+        Violations.assertNone(cluster.service().twoOwners());
     }
 
     private void apply(String services) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /**
  * The table of docs/dev/hidden-fault-tests.md. Each fault is planted on both standbys of three nodes. Either
@@ -297,6 +297,6 @@ class HiddenFaultsTest extends OneCluster {
         eventually(() -> assertThat(owner().run("clustat", "-x").out().lines()
                 .filter(line -> line.contains("<group ") && line.contains("state_str=\"started\"")
                         && !line.contains(" owner=\"node" + lost.number()))).hasSize(3));
-        TwoOwners.assertNone(cluster.service().twoOwners());
+        Violations.assertNone(cluster.service().twoOwners());
     }
 }

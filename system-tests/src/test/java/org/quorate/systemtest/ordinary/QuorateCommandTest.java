@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** The refusals, exit codes and mistakes of {@code quorate}, on three nodes. Administration has its ordinary use. */
 @Tag("installed")
@@ -33,7 +33,7 @@ class QuorateCommandTest extends OneCluster {
     @AfterEach
     void restore() {
         exits(0, "quorate config apply /etc/template --force && quorate service start shop");
-        TwoOwners.assertNone(cluster.service().twoOwners());
+        Violations.assertNone(cluster.service().twoOwners());
     }
 
     private Blade first() {

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Planned work on two nodes with an arbiter and watchdogs. None of it may reset a node. */
 @Tag("installed")
@@ -30,7 +30,7 @@ class WatchdogUpkeepTest extends OneCluster {
 
         assertThat(cluster.service().run()).contains(run);
         assertThat(cluster.boots()).isEqualTo(boots);
-        TwoOwners.assertNone(cluster.service().twoOwners());
+        Violations.assertNone(cluster.service().twoOwners());
         cluster.awaitWell();
     }
 

@@ -14,7 +14,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Ended;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.Polling;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /**
  * Hosts that run all daemons by their init scripts, with a power switch and one service. They run below their own
@@ -154,7 +154,7 @@ record DiskCluster(Path folder, List<Host> hosts) {
     void end(String name) throws IOException {
         unlink();
         keepLogs(name);
-        TwoOwners.assertNone(starts().stream().filter(together -> together.contains(" ")).toList());
+        Violations.assertNone(starts().stream().filter(together -> together.contains(" ")).toList());
         for (var host : hosts) {
             host.logsArePlain();
         }

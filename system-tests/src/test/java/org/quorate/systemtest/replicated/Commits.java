@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.quorate.demo.site.Site;
+import org.quorate.systemtest.kit.Violations;
 
 /** The commits that a {@link CommitLoop} on the site's client has had acknowledged. */
 final class Commits implements AutoCloseable {
@@ -45,7 +46,9 @@ final class Commits implements AutoCloseable {
         var numbers = acknowledged.stream().map(Commit::number).toList();
         var rows = nodes.site().client().run(Duration.ofSeconds(30), "psql", "-XAt", "-h", Nodes.ADDRESS, "-U",
                 "postgres", "-c", "table t").text().lines().collect(Collectors.toSet());
-        assertThat(numbers).isNotEmpty().filteredOn(number -> !rows.contains(number)).as("lost commits").isEmpty();
+        assertThat(numbers).isNotEmpty();
+        var lost = numbers.stream().filter(number -> !rows.contains(number)).toList();
+        Violations.assertNone(lost.isEmpty() ? List.of() : List.of("acknowledged commits are lost: " + lost));
         System.out.println("none of " + numbers.size() + " acknowledged commits is lost");
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /**
  * Random faults and routine commands on three nodes, under pgbench and with an archive. No acknowledged commit is lost,
@@ -65,7 +65,7 @@ class PostgresStormTest {
             try (var commits = new Commits(nodes)) {
                 for (int count = 1; count <= strikes; count++) {
                     strike(count, commits);
-                    TwoOwners.assertNone(looks.stream().filter(look -> !look.equals("one")).toList());
+                    Violations.assertNone(looks.stream().filter(look -> !look.equals("one")).toList());
                 }
             } finally {
                 Stream.of(load, watch).flatMap(one -> Stream.concat(one.descendants(), Stream.of(one.toHandle())))

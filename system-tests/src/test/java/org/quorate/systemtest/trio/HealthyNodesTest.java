@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.SlowDisk;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Ordinary events on three nodes with only watchdogs. The logs are in {@code target/healthy-nodes}. */
 @Tag("installed")
@@ -63,7 +63,7 @@ class HealthyNodesTest {
 
     @AfterEach
     void nothingWasOnTwoNodes() {
-        TwoOwners.assertNone(trio.counter().twice());
+        Violations.assertNone(trio.counter().twice());
     }
 
     @AfterAll

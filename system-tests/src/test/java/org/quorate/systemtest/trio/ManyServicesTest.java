@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** One update adds 1,000 services to three nodes, and another one tries to add far too many. */
 @Tag("installed")
@@ -35,7 +35,7 @@ class ManyServicesTest {
             assertThat(refused.status()).isNotZero();
             assertThat(refused.err()).containsOnlyOnce("services and VMs are more than the limit of 5000");
             assertThat(trio.switched()).as("nobody was fenced").isEmpty();
-            TwoOwners.assertNone(trio.counter().twice());
+            Violations.assertNone(trio.counter().twice());
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** A script updates cluster.conf as fast as it can, on three nodes with more than 100 services. */
 @Tag("installed")
@@ -51,7 +51,7 @@ class ManyUpdatesTest {
             }
 
             assertThat(trio.switched()).as("nobody was fenced").isEmpty();
-            TwoOwners.assertNone(trio.counter().twice());
+            Violations.assertNone(trio.counter().twice());
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.BladeWatchdog;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /**
  * Three nodes with only their watchdogs. Two lose power, the third goes on by an override, and the power returns. The
@@ -47,7 +47,7 @@ class OverrideTest {
         if (trio != null) {
             try (Trio ending = trio) {
                 ending.report(Path.of("target", "override"));
-                TwoOwners.assertNone(ending.counter().twice());
+                Violations.assertNone(ending.counter().twice());
             }
         }
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Starts and stops that fail, on three nodes. What the nodes logged is in {@code target/recovery}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -33,7 +33,7 @@ class RecoveryTest {
 
     @AfterEach
     void nothingWasOnTwoNodes() {
-        TwoOwners.assertNone(trio.counter().twice());
+        Violations.assertNone(trio.counter().twice());
     }
 
     @AfterAll

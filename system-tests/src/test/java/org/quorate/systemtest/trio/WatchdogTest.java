@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.BladeWatchdog;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Three nodes without fence devices, whose watchdogs really reset them. The logs are in {@code target/watchdog}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -61,7 +61,7 @@ class WatchdogTest {
 
     @AfterEach
     void nothingWasOnTwoNodes() {
-        TwoOwners.assertNone(trio.counter().twice());
+        Violations.assertNone(trio.counter().twice());
     }
 
     @AfterAll

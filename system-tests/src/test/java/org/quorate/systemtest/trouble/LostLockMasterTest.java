@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** The master of a lock takes quorum from one partition to the other, and forgets on the way whom it granted it. */
 @Tag("installed")
@@ -63,7 +63,7 @@ class LostLockMasterTest {
                     .contains("nodes [1, 3], 0 here"));
 
             int status = asker.run("dlm_lock", "-w", "2", "shared", "disk", "true").status();
-            TwoOwners.assertNone(status == 0 ? List.of("the lock in mode EX on nodes 2 and 3") : List.of());
+            Violations.assertNone(status == 0 ? List.of("the lock in mode EX on nodes 2 and 3") : List.of());
             assertThat(status).as("the request timed out").isOne();
             assertThat(holder.run("dlm_tool", "lockdump", "shared").out()).contains("gr EX");
 

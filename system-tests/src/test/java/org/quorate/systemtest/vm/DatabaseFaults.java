@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Page;
-import org.quorate.systemtest.kit.TwoOwners;
+import org.quorate.systemtest.kit.Violations;
 
 /** Faults of the node that runs the database of recipes/postgresql-lvm.md, while a client commits. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -145,7 +145,7 @@ abstract class DatabaseFaults {
         cluster.awaitBothNodes();
         client.awaitMore();
         var holders = NODES.stream().filter(this::holdsTheVolume).toList();
-        TwoOwners.assertNone(holders.size() > 1 ? List.of("the volume on the nodes " + holders) : List.of());
+        Violations.assertNone(holders.size() > 1 ? List.of("the volume on the nodes " + holders) : List.of());
         return holders.getFirst();
     }
 

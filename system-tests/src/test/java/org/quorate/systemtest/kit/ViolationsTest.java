@@ -10,15 +10,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TwoOwnersTest {
+class ViolationsTest {
     @TempDir
     private Path folder;
 
     @Test
     void watchRecordsAFindingOnceThoughNobodyAsks() {
-        var file = folder.resolve("two-owners");
+        var file = folder.resolve("violations");
         try (var watch = new OwnerWatch(Duration.ofMillis(1), () -> List.of("web on [am1, am2]"),
-                TwoOwners.ofCallingTest(file))) {
+                Violations.ofCallingTest(file))) {
             await().until(() -> watch.looks() > 2);
             assertThat(file).hasContent(getClass().getName()
                     + "#watchRecordsAFindingOnceThoughNobodyAsks: web on [am1, am2]");
@@ -27,12 +27,12 @@ class TwoOwnersTest {
 
     @Test
     void assertionRecordsBeforeItFailsAndKeepsEarlierFindings() {
-        var file = folder.resolve("two-owners");
-        TwoOwners.assertNone(List.of(), file);
+        var file = folder.resolve("violations");
+        Violations.assertNone(List.of(), file);
         assertThat(file).doesNotExist();
 
         for (String finding : List.of("web on both", "db on both")) {
-            assertThatThrownBy(() -> TwoOwners.assertNone(List.of(finding), file)).hasMessageContaining(finding);
+            assertThatThrownBy(() -> Violations.assertNone(List.of(finding), file)).hasMessageContaining(finding);
         }
         assertThat(file).content().hasLineCount(2).contains(": web on both\n", ": db on both\n");
     }

@@ -12,35 +12,36 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A test's findings of a resource or an exclusive lock on two nodes. They go to a file that fails the build, even if
- * the test passes when it is run again. A test reports through an {@link OwnerWatch} or {@link #assertNone}.
+ * The safety violations that a test has found: a resource or an exclusive lock on two nodes, or a lost commit. They go
+ * to a file that fails the build, even if the test passes when it is run again. A test reports through an
+ * {@link OwnerWatch} or {@link #assertNone}.
  */
-public final class TwoOwners {
+public final class Violations {
     /** Maven removes it before the tests and checks it after them. */
-    static final Path FILE = Build.HOME.resolve("system-tests/target/two-owners");
+    static final Path FILE = Build.HOME.resolve("system-tests/target/violations");
 
     private final Path file;
     private final String test;
     private final Set<String> recorded = new HashSet<>();
 
-    private TwoOwners(Path file, String test) {
+    private Violations(Path file, String test) {
         this.file = file;
         this.test = test;
     }
 
-    /** Fails the test and the build if there is a finding; each says what was on which nodes. */
+    /** Fails the test and the build if there is a finding; each is one line that says what was seen. */
     public static void assertNone(List<String> findings) {
         assertNone(findings, FILE);
     }
 
     static void assertNone(List<String> findings, Path file) {
         ofCallingTest(file).record(findings);
-        assertThat(findings).as("two owners").isEmpty();
+        assertThat(findings).as("safety violations").isEmpty();
     }
 
     /** Names the findings after the outermost caller among our own classes. */
-    static TwoOwners ofCallingTest(Path file) {
-        return new TwoOwners(file, StackWalker.getInstance().walk(frames -> frames
+    static Violations ofCallingTest(Path file) {
+        return new Violations(file, StackWalker.getInstance().walk(frames -> frames
                 .filter(frame -> frame.getClassName().startsWith("org.quorate."))
                 .map(frame -> frame.getClassName() + "#" + frame.getMethodName()).toList().getLast()));
     }
@@ -53,7 +54,7 @@ public final class TwoOwners {
                     Files.writeString(file, test + ": " + finding + "\n", StandardOpenOption.CREATE,
                             StandardOpenOption.APPEND);
                 } catch (IOException e) {
-                    throw new UncheckedIOException("cannot record two owners: " + finding, e);
+                    throw new UncheckedIOException("cannot record a safety violation: " + finding, e);
                 }
             }
         }
