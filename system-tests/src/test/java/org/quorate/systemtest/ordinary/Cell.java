@@ -24,7 +24,7 @@ record Cell(Trouble trouble, Layout layout) {
         return table.stream().filter(cell -> wanted.stream().anyMatch(cell::isNamedBy)).toList();
     }
 
-    /** A fourth cluster at the same time would overload CI's two cores. */
+    /** CI has time only for as many columns as run at once. */
     private boolean isInCi() {
         return trouble.column() == layout && !layout.hasWatchdogs();
     }

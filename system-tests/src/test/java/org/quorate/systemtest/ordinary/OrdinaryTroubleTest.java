@@ -30,13 +30,15 @@ import org.quorate.systemtest.kit.Needs;
  * healthy node is fenced. The verdict is not "well" while the trouble lasts, and is again afterwards.
  * {@code -Dquorate.trouble} {@linkplain Cell#select selects} cells of the whole table.
  *
- * <p>The cells mostly wait, so the columns run side by side. The cells of a column share a cluster until one fails.
+ * <p>The cells mostly wait, so some columns run side by side. The cells of a column share a cluster until one fails.
  * Times and logs are in {@code target/ordinary-trouble}.
  */
 @Tag("installed")
 class OrdinaryTroubleTest {
     private static final Path OUTPUT = Path.of("target", "ordinary-trouble");
     private static final Path TIMES = OUTPUT.resolve("times");
+    /** More overload two cores, so that a cell's time would measure the boots of the other clusters. */
+    private static final int CLUSTERS_AT_ONCE = 3;
 
     @TempDir
     private Path folder;
@@ -75,7 +77,7 @@ class OrdinaryTroubleTest {
                 return null;
             });
         }
-        try (var threads = Executors.newCachedThreadPool()) {
+        try (var threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
             threads.invokeAll(columns).forEach(column -> failures.add(column::get));
         }
         assertAll(failures);

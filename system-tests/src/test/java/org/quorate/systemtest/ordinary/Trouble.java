@@ -68,7 +68,9 @@ enum Trouble {
             case CHECK -> List.of(new Fault("A check hangs", Reboots.NONE, Trouble::hangServer));
             // The owner is not healthy: it runs a server that it cannot stop.
             case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
-            case POWER -> List.of(new Fault("All nodes lose power", Reboots.ALL, Trouble::powerCut));
+            case POWER -> List.of(new Fault("All nodes lose power", Reboots.ALL,
+                    cluster -> cluster.await("the fence devices have been checked", cluster::fenceDevicesAreChecked),
+                    Trouble::powerCut));
             case LINK -> layout != Layout.ARBITER ? List.of() : List.of(linkOutage("bond1"), linkOutage("bond0"));
             case VOTE -> layout != Layout.ARBITER ? List.of()
                     : List.of(new Fault("The arbiter is down for 25 s", Reboots.NONE, Trouble::arbiterOutage));
@@ -206,7 +208,6 @@ enum Trouble {
 
     /** The nodes return one by one. The old owner is the last, and the service must not wait for it. */
     private static void powerCut(Cluster cluster, Blade owner) {
-        cluster.await("the fence devices have been checked", cluster::fenceDevicesAreChecked);
         cluster.nodes().forEach(Blade::powerOff);
         cluster.await("the service is down", () -> cluster.owner().isEmpty());
         List<Blade> early = cluster.others(owner);
