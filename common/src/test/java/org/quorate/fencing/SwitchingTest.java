@@ -46,7 +46,7 @@ class SwitchingTest {
                 reboot:slow) touch "$0.$plug"; exit 1 ;;
                 reboot:stuck) exit 1 ;;
                 off:held*) touch "$0.$plug" ;;
-                off:hangs | reboot:hangs) touch "$0.$plug"; exec sleep 300 ;;
+                off:*hangs | reboot:hangs) touch "$0.$plug"; exec sleep 300 ;;
                 on:waits) until [ -e "$0.go" ]; do sleep 0.05; done ;;
             esac
             """;
@@ -140,15 +140,30 @@ class SwitchingTest {
     @ParameterizedTest(name = "holds it off: {0}")
     @ValueSource(booleans = {true, false})
     void remembersWhatAStoppedRunSwitchedOff(boolean hold) throws Exception {
-        var method = method("reboot hangs");
+        stopWhileSwitchingOff("hangs", hold);
+
+        assertThat(switchedOff).containsExactly(device("reboot hangs").plug());
+    }
+
+    /** Neither the status nor the answer to "off" has shown that the machine ran, so it may be suspended. */
+    @ParameterizedTest(name = "holds it off: {0}")
+    @ValueSource(booleans = {true, false})
+    void leavesOffWhatAStoppedRunNeverSawRunning(boolean hold) throws Exception {
+        stopWhileSwitchingOff("mute_hangs", hold);
+
+        assertThat(fence("reboot mute_hangs")).isEqualTo(new MethodRun.Outcome(true, true, ""));
+        assertThat(calls()).isEqualTo("off mute_hangs, off mute_hangs,");
+    }
+
+    private void stopWhileSwitchingOff(String plug, boolean hold) throws Exception {
+        var method = method("reboot " + plug);
         var outcome = new FutureTask<>(() -> hold ? method.holdOff(switchedOff) : method.fence(switchedOff));
         Thread.ofVirtual().start(outcome);
-        await().atMost(Duration.ofSeconds(20)).until(() -> Files.exists(folder.resolve("fence_x.hangs")));
+        await().atMost(Duration.ofSeconds(20)).until(() -> Files.exists(folder.resolve("fence_x." + plug)));
 
         method.stop();
 
         assertThat(outcome.get().success()).isFalse();
-        assertThat(switchedOff).containsExactly(device("reboot hangs").plug());
     }
 
     @ParameterizedTest(name = "{0}, unfence {1}")
