@@ -2,6 +2,7 @@
 # apache: a web server with a configuration of its own, listening on the addresses of its service.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/server-shellfuncs"
 
 meta_data() {
@@ -65,7 +66,9 @@ equipment() {
     if [ -r "$root/envvars" ]; then
         export APACHE_CONFDIR="$root"
         . "$root/envvars"
-        mkdir -p ${APACHE_RUN_DIR:+"$APACHE_RUN_DIR"} ${APACHE_LOCK_DIR:+"$APACHE_LOCK_DIR"} "$folder"
+        for directory in ${APACHE_RUN_DIR:+"$APACHE_RUN_DIR"} ${APACHE_LOCK_DIR:+"$APACHE_LOCK_DIR"}; do
+            make_directory "$directory" || return "$OCF_ERR_GENERIC"
+        done
     fi
 }
 

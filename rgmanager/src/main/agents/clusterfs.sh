@@ -6,6 +6,7 @@
 # cluster locks of its own.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/nfs-shellfuncs"
 . "$here/mount-shellfuncs"
 

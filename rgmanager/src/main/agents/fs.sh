@@ -6,6 +6,7 @@
 # node would then write to the same blocks.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/nfs-shellfuncs"
 . "$here/mount-shellfuncs"
 

@@ -2,6 +2,7 @@
 # mysql: a MySQL or MariaDB server that listens on an address of its service.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/server-shellfuncs"
 
 meta_data() {
@@ -90,7 +91,7 @@ forget_lock() {
         /*) ;;
         *) socket=${data:-/var/lib/mysql}/${socket:-mysql.sock} ;;
     esac
-    grep -qF " $socket" /proc/net/unix || rm -f "$socket.lock"
+    grep -qF " $socket" /proc/net/unix || [ ! -e "$socket.lock" ] || as_user "${owner:-root}" rm -f "$socket.lock"
 }
 
 # A ping is answered also by a server that does not let us in. It goes to the server's own socket: the configuration

@@ -2,6 +2,7 @@
 # netfs: a file system of another host, mounted while the service runs here.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/mount-shellfuncs"
 
 meta_data() {

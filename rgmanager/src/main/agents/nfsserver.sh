@@ -5,6 +5,7 @@
 # they look for it by a bind mount. A node runs one such service at a time, and no NFS server of its own.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/nfs-shellfuncs"
 
 meta_data() {
@@ -84,16 +85,24 @@ validate() {
 # What moves: the folders of whom to tell after a restart (statd), and of who may reclaim (nfsd, version 4).
 MOVES='sm sm.bak statd v4recovery nfsdcltrack nfsdcld'
 
+# find_state: sets state to keep, for path-shellfuncs: clients may write to the export, and so make links in it. Links
+# on the way to a mount point are left to the agent that has mounted it.
+find_state() {
+    state=$(readlink -f "$OCF_RESKEY_path")
+    [ "$state" != / ] && mountpoint -q "$state" || state=$OCF_RESKEY_path
+    state=$state${keep#"${OCF_RESKEY_path%/}"}
+}
+
 # take_seats: the service's state comes to lie where the programs look for it.
 take_seats() {
     for what in $MOVES; do
         [ -d "$seat/$what" ] || continue
         seated "$what" && continue
         if [ ! -d "$keep/$what" ]; then
-            mkdir -p "$keep/$what" && chown --reference="$seat/$what" "$keep/$what" &&
-                chmod --reference="$seat/$what" "$keep/$what" || return 1
+            make_directory_for "$(stat -L -c %u:%g "$seat/$what")" "$(stat -L -c %a "$seat/$what")" "$state/$what" ||
+                return 1
         fi
-        mount --bind "$keep/$what" "$seat/$what" || return 1
+        in_directory "$state/$what" mount --no-canonicalize --bind /proc/self/cwd "$seat/$what" || return 1
     done
 }
 
@@ -124,6 +133,7 @@ start() {
         return "$OCF_ERR_GENERIC"
     fi
     end_programs nfsdcld
+    find_state
     if ! take_seats; then
         ocf_log err "cannot mount $keep over $seat"
         leave_seats
@@ -142,7 +152,8 @@ start() {
         stop
         return "$OCF_ERR_GENERIC"
     fi
-    set_scope || ocf_log warn "cannot set the server scope from $keep/scope; NFSv4 clients lose their locks in a move"
+    in_directory "$state" set_scope ||
+        ocf_log warn "cannot set the server scope from $keep/scope; NFSv4 clients lose their locks in a move"
     ocf_log info "started the NFS server, its state is in $keep"
     # Clients of versions 2 and 3 are told to reclaim their locks.
     ! command -v sm-notify > /dev/null || sm-notify -f < /dev/null > /dev/null 2>&1 &
@@ -151,11 +162,12 @@ start() {
 # set_scope: NFSv4.1 clients reclaim locks only from a server of the same scope. The kernel takes the scope from the
 # host name of whoever last set the number of threads, so that is done once more, under a name kept with the state.
 set_scope() {
-    if [ ! -s "$keep/scope" ]; then
-        mkdir -p "$keep" && cat /proc/sys/kernel/random/uuid > "$keep/scope.new" && sync "$keep/scope.new" &&
-            mv "$keep/scope.new" "$keep/scope" && sync "$keep" || return 1
+    if [ ! -s scope ]; then
+        rm -f scope.new && dd if=/proc/sys/kernel/random/uuid of=scope.new conv=excl,fsync status=none &&
+            mv -fT scope.new scope && sync . || return 1
     fi
-    nfs_runs && unshare --uts sh -c 'cat "$1" > /proc/sys/kernel/hostname && rpc.nfsd "$2"' sh "$keep/scope" "$threads"
+    scope=$(dd if=scope iflag=nofollow,nonblock count=1 status=none) && cd / && nfs_runs &&
+        unshare --uts sh -c 'echo "$1" > /proc/sys/kernel/hostname && rpc.nfsd "$2"' sh "$scope" "$threads"
 }
 
 # holder: prints whose state the server runs on, as start noted it. If the note is lost, the mounts tell.

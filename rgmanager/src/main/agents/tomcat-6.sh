@@ -2,6 +2,7 @@
 # tomcat-6: a Tomcat of any version; the name is that of old configurations.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/server-shellfuncs"
 
 meta_data() {
@@ -57,7 +58,9 @@ equipment() {
 # do not need it, and a second server of this node could not have it.
 configure() {
     make_copy_of "$base/conf/server.xml" "$folder/server.xml" || return
-    addresses=$(joined ' ' $(service_addresses)) awk '
+    # Tomcat's user often owns conf, and must not get a copy of a file that only root can read.
+    original=$(as_user "${owner:-root}" cat "$base/conf/server.xml") || return
+    printf '%s\n' "$original" | addresses=$(joined ' ' $(service_addresses)) awk '
         { text = text $0 "\n" }
         END {
             if (match(text, /<Server[ \t\n][^>]*/)) {
@@ -81,7 +84,7 @@ configure() {
                 }
             }
             printf "%s", text
-        }' "$base/conf/server.xml" > "$folder/server.xml"
+        }' > "$folder/server.xml"
 }
 
 start() {

@@ -1,6 +1,8 @@
 #!/bin/sh
 # vm: a virtual machine, by libvirt. It is a service of its own, and can move to another node while it runs.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -302,7 +304,7 @@ describes() {
 # restore: goes on where the VM was saved. The image is put aside first: once the VM has run on, the disks do not
 # fit it any more, whatever becomes of this node meanwhile.
 restore() {
-    mv -f "$image" "$image.used" || {
+    mv -fT "$image" "$image.used" || {
         ocf_log err "cannot rename $image, which must not be restored twice; make its directory writable or remove it"
         return "$OCF_ERR_GENERIC"
     }
@@ -312,7 +314,7 @@ restore() {
         return "$OCF_SUCCESS"
     fi
     ocf_log warning "cannot restore $vm from $image; booting it instead"
-    mv -f "$image.used" "$image.broken"
+    mv -fT "$image.used" "$image.broken"
     boot
 }
 
@@ -368,7 +370,7 @@ stop() {
         return "$OCF_SUCCESS"
     fi
     if runs; then
-        if [ -n "$image" ] && mkdir -p "$OCF_RESKEY_snapshot" && virsh_here save "$id" "$image" > /dev/null; then
+        if [ -n "$image" ] && may_save && virsh_here save "$id" "$image" > /dev/null; then
             ocf_log info "saved $vm to $image"
             return "$OCF_SUCCESS"
         fi
@@ -386,6 +388,11 @@ stop() {
     find_state && is_off && return "$OCF_SUCCESS"
     ocf_log err "$vm cannot be destroyed"
     return "$OCF_ERR_GENERIC"
+}
+
+# may_save: libvirt writes the image as root, and follows links.
+may_save() {
+    in_directory "$OCF_RESKEY_snapshot" rm -f "./$vm"
 }
 
 shut_down() {

@@ -39,8 +39,8 @@ class AgentFilesTest {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("event-shellfuncs",
-                "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "postgres-shellfuncs",
-                "server-shellfuncs", "quorate-functions");
+                "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
+                "postgres-shellfuncs", "server-shellfuncs", "quorate-functions");
     }
 
     private static List<String> shellFilesThat(Predicate<Path> rule) {

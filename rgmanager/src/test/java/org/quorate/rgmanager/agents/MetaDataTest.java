@@ -153,7 +153,7 @@ class MetaDataTest {
     void declaresTheExpectedChildren(String type, String expected) throws Exception {
         var found = new ArrayList<String>();
         var root = metaData(type);
-        var attributes = elements(root, "attributes");
+        var attributes = elements(root, "attributes").stream().filter(one -> one.hasAttribute("maxinstances")).toList();
         found.add(attributes.isEmpty() ? "often" : "once");
         assertThat(attributes).allMatch(element -> element.getAttribute("maxinstances").equals("1"));
         for (var child : elements(root, "child")) {

@@ -185,6 +185,21 @@ class NfsAgentsTest {
         assertThat(node.sh("cat /proc/mounts")).doesNotContain(folder + "/var");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        ln -s ../closed kept                               | 1
+        mkdir kept; ln -s ../../closed kept/sm             | 1
+        mkdir kept; ln -s ../../closed/file kept/scope.new | 0
+        mkdir -p kept/sm                                   | 0
+        """)
+    void followsNoLinkOfAClient(String setup, int status) throws IOException {
+        server();
+        node.sh("cd " + folder + "/data; mkdir ../closed; " + setup + "; chown -hR nobody .");
+        var start = node.agent("nfsserver", "start", Map.of("path", folder + "/data", "nfspath", "kept"));
+        assertThat(start.status()).as(start.output()).isEqualTo(status);
+        assertThat(folder.resolve("closed")).isEmptyDirectory();
+    }
+
     @Test
     void theServerKeepsItsScopeAndTheNodeItsName() throws IOException {
         server();
