@@ -9,6 +9,7 @@ case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/path-shellfuncs"
 . "$here/nfs-shellfuncs"
 . "$here/mount-shellfuncs"
+. "$here/disk-shellfuncs"
 
 meta_data() {
     cat <<'XML'

@@ -9,6 +9,7 @@ case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/path-shellfuncs"
 . "$here/nfs-shellfuncs"
 . "$here/mount-shellfuncs"
+. "$here/disk-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -83,7 +84,7 @@ XML
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1"/>
+    <attributes maxinstances="1" probe="1"/>
 XML
     mount_children
 }
@@ -168,17 +169,13 @@ await_release() {
     done
 }
 
-# is_in_use NAME: whether a file system lives on the device that the kernel calls so.
-is_in_use() {
-    for trace in /sys/fs/*/"$1" /sys/fs/btrfs/*/devices/"$1"; do
-        [ ! -e "$trace" ] || return 0
-    done
-    return 1
-}
-
 status() {
     ! ocf_is_true "${OCF_RESKEY_quick_status:-}" || quiet=yes
     check_device
+}
+
+probe() {
+    probe_device
 }
 
 dispatch_mount 30 "$@"

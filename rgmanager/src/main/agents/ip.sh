@@ -3,7 +3,9 @@
 #
 # An agent's time is time that the service is away, so this one asks the kernel once (`ip addr`), reads the answer
 # with the shell's own means, and lets the kernel itself look for duplicates and announce the address.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
+. "$here/address-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -65,86 +67,12 @@ meta_data() {
     <action name="validate-all" timeout="20"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1"/>
+    <attributes maxinstances="1" probe="1"/>
     <child type="nfsclient" forbid="1"/>
     <child type="nfsexport" forbid="1"/>
   </special>
 </resource-agent>
 XML
-}
-
-# ---- Addresses as words of 16 bits: 2 for IPv4, 8 for IPv6. So both families are compared in the same way. ----
-
-# words_of FAMILY ADDRESS: sets words; fails unless ADDRESS is one of that family.
-words_of() {
-    case $1 in
-        inet) ipv4_words "$2" ;;
-        inet6) ipv6_words "$2" ;;
-    esac
-}
-
-ipv4_words() {
-    case $1 in
-        '' | *[!0-9.]* | .* | *. | *..*) return 1 ;;
-    esac
-    IFS=.
-    set -- $1
-    unset IFS
-    [ $# -eq 4 ] || return 1
-    for octet in "$@"; do
-        is_number "$octet" && [ "$octet" -le 255 ] || return 1
-    done
-    words="$(($1 << 8 | $2)) $(($3 << 8 | $4))"
-}
-
-ipv6_words() {
-    case $1 in
-        '' | *[!0-9a-fA-F:]* | *:::* | *::*::* | :[!:]* | *[!:]:) return 1 ;;
-        *::*) ipv6_left=${1%%::*} ipv6_right=${1#*::} ipv6_most=7 ;;
-        *) ipv6_left=$1 ipv6_right='' ipv6_most=8 ;;
-    esac
-    words=''
-    ipv6_append $ipv6_left || return 1
-    IFS=:
-    set -- $ipv6_left $ipv6_right
-    unset IFS
-    [ $# -le "$ipv6_most" ] || return 1
-    [ "$ipv6_most" -eq 7 ] || [ $# -eq 8 ] || return 1
-    # The gap that :: stands for.
-    ipv6_zeros=$((8 - $#))
-    while [ "$ipv6_zeros" -gt 0 ]; do
-        words="$words 0"
-        ipv6_zeros=$((ipv6_zeros - 1))
-    done
-    ipv6_append $ipv6_right || return 1
-    words=${words# }
-}
-
-# ipv6_append GROUPS: adds colon-separated hexadecimal groups to words.
-ipv6_append() {
-    IFS=:
-    set -- ${1:-}
-    unset IFS
-    for group in "$@"; do
-        case $group in
-            ?????*) return 1 ;;
-        esac
-        words="$words $((0x$group))"
-    done
-}
-
-# same_network WORDS WORDS BITS: whether the first BITS bits are equal.
-same_network() {
-    rest=$2
-    bits=$3
-    for word in $1; do
-        [ "$bits" -gt 0 ] || return 0
-        other=${rest%% *}
-        rest=${rest#* }
-        [ "$bits" -ge 16 ] && skip=0 || skip=$((16 - bits))
-        [ $(((word ^ other) >> skip)) -eq 0 ] || return 1
-        bits=$((bits - 16))
-    done
 }
 
 # validate: reads the resource's attributes into address, prefix (empty unless given), family and wanted (its words).
@@ -179,129 +107,6 @@ watches_link() {
         0 | no) return 1 ;;
     esac
     return 0
-}
-
-# ---- What the kernel knows ----
-
-# survey: one look at all links and addresses. Sets
-#   links              a line for each link: name, link below it (or -), link it is enslaved to (or -), its flags
-#   holder, held       where our address is now (empty: nowhere), and with which prefix
-#   device, length     the best interface for it, and the length of that interface's own network
-survey() {
-    links='' holder='' held='' holder_state='' device='' length=-1 device_rank=-1
-    listing=$(ip addr show) || return 1
-    while read -r first second third rest; do
-        case $first in
-            [0-9]*:) read_link "${second%:}" "$third" "$rest" ;;
-            "$family") [ "$name" = lo ] || weigh "$second" "$third $rest" ;;
-        esac
-    done <<LISTING
-$listing
-LISTING
-}
-
-# read_link NAME[@BELOW] FLAGS REST
-read_link() {
-    name=${1%%@*}
-    flags=${2#<}
-    flags=",${flags%>},"
-    case $1 in *@*) below=${1#*@} ;; *) below=- ;; esac
-    case " $3 " in
-        *' master '*) master=${3#*master } master=${master%% *} ;;
-        *) master=- ;;
-    esac
-    links="$links$name $below $master $flags
-"
-}
-
-# weigh ADDRESS/PREFIX REST: an address of the interface `name`: ours, or one in whose network ours would lie.
-weigh() {
-    own=${1%%/*}
-    case $1 in
-        */*) own_prefix=${1#*/} ;;
-        *)
-            # ADDRESS peer OTHER/PREFIX: a point-to-point link; it has no network to choose it for.
-            own_prefix=${2#peer */}
-            own_prefix=${own_prefix%% *}
-            [ "$own" != "$address" ] || { holder=$name held=$own_prefix holder_state=" $2 "; }
-            return 0
-            ;;
-    esac
-    words_of "$family" "$own" || return 0
-    if [ "$words" = "$wanted" ]; then
-        holder=$name held=$own_prefix holder_state=" $2 "
-        return 0
-    fi
-    case $flags in *,UP,*) ;; *) return 0 ;; esac
-    if same_network "$words" "$wanted" "$own_prefix"; then
-        rank=1
-    elif [ -n "$prefix" ] && same_network "$words" "$wanted" "$prefix"; then
-        rank=0
-    else
-        return 0
-    fi
-    # The administrator's choice first, then one whose own network it is, then the narrowest network.
-    [ "$name" != "${OCF_RESKEY_prefer_interface:-}" ] || rank=$((rank + 2))
-    if [ "$rank" -gt "$device_rank" ] || { [ "$rank" -eq "$device_rank" ] && [ "$own_prefix" -gt "$length" ]; }; then
-        device=$name length=$own_prefix device_rank=$rank
-    fi
-}
-
-# has_link NAME: whether it has a carrier and, when it stands on others (bond, VLAN, bridge), one of those has, too.
-# A bond that is not told to watch its members claims a carrier for ever: that is why one must look below.
-has_link() {
-    level=$1
-    depth=0
-    while [ -n "$level" ] && [ "$depth" -lt 5 ]; do
-        alive_among "$level"
-        [ -n "$alive" ] || return 1
-        below_these "$alive"
-        level=$lower
-        depth=$((depth + 1))
-    done
-    return 0
-}
-
-# alive_among NAMES: sets alive to those of them that have a carrier.
-alive_among() {
-    alive=''
-    while read -r link below master flags; do
-        case " $1 " in
-            *" ${link:--} "*) ;;
-            *) continue ;;
-        esac
-        case $flags in
-            *,NO-CARRIER,* | *,DORMANT,*) ;;
-            *,UP,*LOWER_UP,*) alive="$alive$link " ;;
-        esac
-    done <<LINKS
-$links
-LINKS
-}
-
-# below_these NAMES: sets lower to all links that they stand on.
-below_these() {
-    lower=''
-    while read -r link below master flags; do
-        case " $1 " in
-            *" ${master:--} "*) lower="$lower$link " ;;
-        esac
-        case " $1 " in
-            *" ${link:--} "*) ! on_this_host "$below" || lower="$lower$below " ;;
-        esac
-    done <<LINKS
-$links
-LINKS
-}
-
-# on_this_host NAME: the other end of a virtual cable may lie in another name space; then it is not in our list.
-on_this_host() {
-    case "
-$links" in
-        *"
-$1 "*) return 0 ;;
-    esac
-    return 1
 }
 
 # ---- Neighbours ----
@@ -545,6 +350,29 @@ answers() {
         ocf_log err "$address does not answer"
         return 1
     fi
+}
+
+# hides_loopback: whether neighbours get no answer for an address on lo. The servers behind a load balancer with direct
+# routing all have its address there.
+hides_loopback() {
+    [ "$family" = inet6 ] || grep -qx '[128]' /proc/sys/net/ipv4/conf/all/arp_ignore \
+        "/proc/sys/net/ipv4/conf/${device:-all}/arp_ignore"
+}
+
+probe() {
+    command -v ip > /dev/null || return "$OCF_NOT_RUNNING"
+    found=$(ip -o -"$number" addr show to "$address") || return "$OCF_ERR_GENERIC"
+    [ -n "$found" ] || return "$OCF_NOT_RUNNING"
+    survey || return "$OCF_ERR_GENERIC"
+    uses=''
+    while read -r _ link _ written _; do
+        [ "$link" = lo ] && hides_loopback || uses="${uses:+$uses, and }$written is on $link"
+    done <<FOUND
+$found
+FOUND
+    [ -n "$uses" ] || return "$OCF_NOT_RUNNING"
+    [ "${uses#*/}" = "${prefix:-$length} is on $device" ] && status 2> /dev/null || seen "$PROBE_MISPLACED" "$uses"
+    seen "$OCF_SUCCESS" "$uses"
 }
 
 equipped() {

@@ -52,7 +52,7 @@ meta_data() {
     <action name="validate-all" timeout="30"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1"/>
+    <attributes maxinstances="1" probe="1"/>
   </special>
 </resource-agent>
 XML
@@ -138,10 +138,14 @@ change() {
 
 # ---- Autoactivation: udev activates each group that appears, on every node that sees the disk ----
 
+# autoactivation: prints 1 or 0; nothing if LVM lacks the flag.
+autoactivation() {
+    lvm "${kind}s" --noheadings -o "${kind}_autoactivation" --binary "$what" 2> /dev/null < /dev/null | tr -d ' '
+}
+
 # forbid_autoactivation: in the metadata on the disk, which holds for all nodes. LVM before 2.03.12 lacks that flag.
 forbid_autoactivation() {
-    flag=$(lvm "${kind}s" --noheadings -o "${kind}_autoactivation" --binary "$what" 2> /dev/null < /dev/null |
-        tr -d ' ')
+    flag=$(autoactivation)
     [ "$flag" != 0 ] || return 0
     if change --setautoactivation n 2> /dev/null; then
         ocf_log notice "turned autoactivation of $what off, so that no node activates it at boot"
@@ -306,6 +310,34 @@ status() {
         write_record "$(mapped)"
         forbid_autoactivation || :
     fi
+}
+
+# limit_lvm: for probe and ready. LVM reads every disk, including a dead one.
+limit_lvm() {
+    lvm() {
+        timeout -s KILL 5 lvm "$@"
+    }
+}
+
+probe() {
+    limit_lvm
+    devices=$(record=/dev/null && mapped)
+    # Where sysfs shows the device mapper, the usual answer needs no disk.
+    [ -n "$devices" ] || [ ! -e /sys/class/misc/device-mapper ] || return "$OCF_NOT_RUNNING"
+    if ! count_volumes || [ "$active" -eq 0 ]; then
+        [ -n "$devices" ] || return "$OCF_NOT_RUNNING"
+        seen "$PROBE_MISPLACED" "the kernel has volumes of $what, which LVM does not show as active"
+    fi
+    if is_tagged; then
+        [ "$inactive" -eq 0 ] || seen "$PROBE_MISPLACED" "some volumes of $what are active"
+        seen "$OCF_SUCCESS" "$what is active"
+    fi
+    # The sixth letter of the attributes.
+    ! printf '%s\n' "$states" | grep -q ' [^ ]\{5\}o[^ ]* *$' ||
+        seen "$PROBE_MISPLACED" "$what is active and open, but not tagged for this node"
+    # Until its first start, every node may activate it at boot. While nothing has it open, that is no use of it.
+    [ "$(autoactivation)" != 1 ] || return "$OCF_NOT_RUNNING"
+    seen "$PROBE_MISPLACED" "$what is active, but not tagged for this node"
 }
 
 name_record "lvm:${OCF_RESKEY_vg_name:-}/${OCF_RESKEY_lv_name:-}"

@@ -84,6 +84,7 @@ recover() {
     start
 }
 
+# The server is the node's, so this succeeds wherever one runs.
 status() {
     nfs_runs && return "$OCF_SUCCESS"
     ocf_log err "the NFS server is not running"

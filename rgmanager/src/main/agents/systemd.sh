@@ -31,6 +31,9 @@ meta_data() {
     <action name="meta-data" timeout="5"/>
     <action name="validate-all" timeout="10"/>
   </actions>
+  <special tag="rgmanager">
+    <attributes probe="1"/>
+  </special>
 </resource-agent>
 XML
 }
@@ -68,12 +71,13 @@ remember() {
 
 # find_state: sets id, load, active, sub, result and tasks to what systemd says of the unit, and names its main process.
 # Fails with the agent's exit status when systemd does not answer: for a moment it answers nobody, when it starts anew
-# because it was updated.
+# because it was updated. With the argument "promptly", a node that was booted without systemd is asked only once.
 find_state() {
     id='' load='' active='' sub='' result='' tasks=''
     for pause in 0.1 0.2 0.5 1 2 4 ''; do
         answer=$(systemctl show -p Id -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent -p MainPID \
             -- "$unit" 2>&1) && break
+        [ "${1:-}" != promptly ] || [ -d /run/systemd/system ] || break
         [ -z "$pause" ] || sleep "$pause"
     done
     while IFS='=' read -r property value; do
@@ -145,35 +149,50 @@ wanted_at_boot() {
     return 1
 }
 
-# starts_at_boot UNIT: it is enabled, or a target that this boot has reached or will reach.
+# starts_at_boot UNIT: it is enabled, or the target of this boot or of the next. Other targets may be active because
+# the cluster or an administrator has started them.
 starts_at_boot() {
     [ "$(systemctl is-enabled -- "$1" 2> /dev/null)" != enabled ] || return 0
     case $1 in
-        *.target) [ "$1" = "$(systemctl show --value -p Id default.target)" ] || systemctl -q is-active -- "$1" ;;
+        multi-user.target) ;;
+        *.target)
+            [ "$1" = "$(systemctl show --value -p Id default.target)" ] ||
+                cat /proc/cmdline /proc/1/cmdline | tr '\0 ' '\n\n' | grep -qxF -e "systemd.unit=$1" -e "--unit=$1"
+            ;;
         *) return 1 ;;
     esac
 }
 
+# find_starter: whether the unit would start at boot, outside the cluster. Sets parent to the unit that pulls it in, if
+# that is known, and link to the file that says so. The word of is-enabled is not enough: a generator may link a unit
+# below one that is disabled, as Debian's does for PostgreSQL, or below a target, as podman's does.
+find_starter() {
+    visited='' parent='' link=''
+    enablement=$(systemctl is-enabled -- "$unit" 2> /dev/null)
+    wanted_at_boot "$unit" || [ "$enablement" = enabled ] || return 1
+    for place in $(systemctl show --value -p UnitPath); do
+        # The link may be below an alias of the parent, such as default.target.
+        for file in "$place/$parent".*/"${id:-$unit}" "$place"/*.target.*/"${id:-$unit}"; do
+            [ ! -L "$file" ] || link=${link:-$file}
+        done
+    done
+}
+
 # stays_off_at_boot: fails with a message if the unit would start outside the cluster.
 stays_off_at_boot() {
-    case $(systemctl is-enabled -- "$unit" 2> /dev/null) in
-        enabled)
+    find_starter || return 0
+    case $enablement:$link in
+        enabled:*)
             ocf_log warning "$unit is enabled: it would start at boot, outside the cluster; run systemctl disable $unit"
             return 1
             ;;
-        # A generator may link it below a unit that is disabled itself, as Debian's does for PostgreSQL.
-        enabled-runtime) visited='' && wanted_at_boot "$unit" || return 0 ;;
-        *) return 0 ;;
+        */generator*/*) advice='change the setting from which the link is generated, such as WantedBy= of a Quadlet' ;;
+        enabled-runtime:*) advice="run systemctl disable $unit --runtime" ;;
+        *) advice="remove that dependency" ;;
     esac
-    link='a link below /run' advice="run systemctl disable $unit --runtime"
-    for place in $(systemctl show --value -p UnitPath); do
-        for file in "$place/$parent".*/"$unit"; do
-            [ ! -L "$file" ] || link=$file
-        done
-    done
-    case $link in */generator*/*) advice='change the setting from which the link is generated' ;; esac
     [ "$(systemctl is-enabled -- "$parent" 2> /dev/null)" != enabled ] || advice="run systemctl disable $parent"
-    ocf_log warning "$unit is enabled by $link: it would start at boot with $parent, outside the cluster; $advice"
+    ocf_log warning "$unit is enabled by ${link:-a dependency}: it would start at boot with $parent," \
+        "outside the cluster; $advice"
     return 1
 }
 
@@ -238,15 +257,19 @@ stop() {
     remove_record
 }
 
+has_tasks() {
+    # The number is what older ones say for none.
+    case $tasks in
+        '' | 0 | *[!0-9]* | 18446744073709551615) return 1 ;;
+    esac
+}
+
 # await_end: until none of the unit's processes is left. systemd gives up on those that it must not kill: a database
 # that takes long to shut down often has SendSIGKILL=no.
 await_end() {
     for wait in 0.1 0.2 0.5 1 2 ''; do
         find_state || return
-        # The number is what older ones say for none.
-        case $tasks in
-            '' | 0 | *[!0-9]* | 18446744073709551615) return 0 ;;
-        esac
+        has_tasks || return 0
         [ -z "$wait" ] || sleep "$wait"
     done
     ocf_log err "$unit has been stopped, but its processes are still running: $tasks"
@@ -259,6 +282,8 @@ status() {
     case $active:$sub in
         active:* | reloading:* | refreshing:*)
             remember
+            # The cluster may have adopted it without a start.
+            [ ! -d /run/systemd/system ] || hold
             return "$OCF_SUCCESS"
             ;;
         # systemd restarts by Restart= what has just failed: recovery is rgmanager's, who counts restarts.
@@ -270,4 +295,25 @@ status() {
     return "$OCF_NOT_RUNNING"
 }
 
+probe() {
+    find_state promptly 2> /dev/null || {
+        [ $? -eq "$OCF_ERR_INSTALLED" ] || cannot_tell
+        return "$OCF_NOT_RUNNING"
+    }
+    case $active:$sub in
+        inactive:* | failed:* | maintenance:*)
+            has_tasks || return "$OCF_NOT_RUNNING"
+            seen "$PROBE_MISPLACED" "$unit is $active, but its processes are still running"
+            ;;
+        activating:auto-restart* | deactivating:*) seen "$PROBE_MISPLACED" "$unit is $active ($sub)" ;;
+    esac
+    # A start would refuse these.
+    [ "$load" = loaded ] || seen "$PROBE_MISPLACED" "$unit is $active, but $load"
+    ! find_starter || seen "$PROBE_MISPLACED" "$unit is $active, and starts at boot"
+    seen "$OCF_SUCCESS" "$unit is $active"
+}
+
+command -v systemctl > /dev/null || case ${1:-} in
+    probe) exit "$OCF_NOT_RUNNING" ;;
+esac
 dispatch "$@"

@@ -1,8 +1,10 @@
 #!/bin/sh
 # vm: a virtual machine, by libvirt. It is a service of its own, and can move to another node while it runs.
+# shellcheck disable=SC2034,SC2154 # shared with libvirt-shellfuncs
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
 . "$here/path-shellfuncs"
+. "$here/libvirt-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -149,7 +151,7 @@ meta_data() {
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1" init_on_add="0" destroy_on_delete="0"/>
+    <attributes maxinstances="1" probe="1" init_on_add="0" destroy_on_delete="0"/>
   </special>
 </resource-agent>
 XML
@@ -195,81 +197,6 @@ equipped() {
     command -v virsh > /dev/null && return
     ocf_log err "there is no virsh on this node; install the libvirt client"
     return 1
-}
-
-virsh_here() {
-    LC_ALL=C virsh -c "$uri" "$@" < /dev/null
-}
-
-# find_state: sets state to the VM's, or to gone when libvirt does not know it, and id to what virsh knows it by.
-# Fails when libvirt does not answer: then nobody knows. It may be starting anew, while VMs run on, so it is given
-# some seconds; for ever it must not hold up a service.
-find_state() {
-    last=$(($(uptime) + ${OCF_RESKEY_answer_wait:-8}))
-    until ask_state; do
-        if [ "$(uptime)" -ge "$last" ]; then
-            ocf_log err "cannot get the state of $vm from libvirt: ${known:-no answer}"
-            return 1
-        fi
-        sleep 1
-    done
-}
-
-# virsh takes digits for the number of a VM rather than for a name, and calls a VM unknown also when the
-# connection breaks: only the list tells who is there.
-ask_state() {
-    known=$(soon list --all --uuid --name 2>&1) || return
-    id=$(printf '%s\n' "$known" | while read -r uuid name; do [ "$name" != "$vm" ] || echo "$uuid"; done)
-    known=''
-    state=gone
-    [ -z "$id" ] || state=$(soon domstate "$id" 2> /dev/null)
-}
-
-# soon COMMAND...: for what libvirt does at once, if it does anything.
-soon() {
-    LC_ALL=C timeout "${OCF_RESKEY_answer_wait:-8}" virsh -c "$uri" -q "$@" < /dev/null
-}
-
-# In seconds, by a clock that nobody sets.
-uptime() {
-    cut -d. -f1 /proc/uptime
-}
-
-# Whatever else libvirt may call it, a VM that is not known to be off may write to its disks.
-is_off() {
-    [ "$state" = gone ] || [ "$state" = 'shut off' ]
-}
-
-runs() {
-    ! is_off && [ "$state" != crashed ]
-}
-
-# find_process: sets pid to the QEMU process that libvirt has started for the VM. It runs on when libvirt loses track.
-find_process() {
-    [ "$uri" = qemu:///system ] || return 1
-    option=guest=$(printf %s "$vm" | sed 's/,/,,/g')
-    for file in $(timeout 5 grep -lzxF -e "$option" -e "$option,debug-threads=on" /proc/[0-9]*/cmdline 2> /dev/null); do
-        pid=${file#/proc/} pid=${pid%/*}
-        case $(readlink "/proc/$pid/exe") in
-            */qemu* | */kvm*) ! shares_network "$pid" || return 0 ;;
-        esac
-    done
-    return 1
-}
-
-# is_lost: whether the VM runs although libvirt calls it off.
-is_lost() {
-    find_process || return 1
-    ocf_log err "libvirt says that $vm is $state, but it still runs as process $pid; end that process"
-}
-
-# unanswered: the exit status after find_state failed. A node without a running libvirt, and without the VM's process,
-# is not equipped; rgmanager knows whether the VM was started here.
-unanswered() {
-    case $uri:$known in
-        qemu:///system:*'Failed to connect socket'*) find_process || return "$OCF_ERR_INSTALLED" ;;
-    esac
-    return "$OCF_ERR_GENERIC"
 }
 
 # description: prints the file that describes the VM, if there is one.
@@ -431,6 +358,21 @@ status() {
     [ $? -eq 124 ] && what='times out' || what=fails
     ocf_log err "$vm runs, but $OCF_RESKEY_status_program $what"
     return "$OCF_ERR_GENERIC"
+}
+
+probe() {
+    answer=$OCF_NOT_RUNNING
+    if command -v virsh > /dev/null; then
+        if ask_state; then
+            case $state in running | idle | paused) seen "$OCF_SUCCESS" "the VM $vm is $state" ;; esac
+            is_off || seen "$PROBE_MISPLACED" "the VM $vm is $state"
+        else
+            unanswered
+            [ $? -eq "$OCF_ERR_INSTALLED" ] || answer=$OCF_ERR_GENERIC
+        fi
+    fi
+    ! find_process || seen "$PROBE_MISPLACED" "the VM $vm runs as process $pid, but libvirt does not show it"
+    return "$answer"
 }
 
 # host_of MEMBER: prints the name that VMs are sent to, as a URI has it.

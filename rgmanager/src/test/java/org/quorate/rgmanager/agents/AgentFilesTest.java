@@ -38,8 +38,9 @@ class AgentFilesTest {
     void sourcedFilesAreNotExecutable() {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
-        assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("event-shellfuncs",
-                "follow-service", "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
+        assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("address-shellfuncs",
+                "disk-shellfuncs", "event-shellfuncs", "follow-service", "libvirt-shellfuncs",
+                "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
                 "postgres-shellfuncs", "server-shellfuncs", "quorate-functions");
     }
 

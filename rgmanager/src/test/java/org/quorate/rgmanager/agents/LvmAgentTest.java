@@ -87,6 +87,27 @@ class LvmAgentTest {
         assertThat(lvm("stop", volume).status()).isZero();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # after vgchange -ay                      | probe
+          rm -r active.* /sys/block/*             | 7
+          true                                    | 7
+          touch manual                            | 160
+          touch old                               | 160
+          sed -i s/-wi-a-/-wi-ao/ ../usr/sbin/lvm | 160
+          touch broken                            | 160
+          echo node1 > tags.vg                    | 0
+          echo node1 > tags.vg; rm active.b       | 160
+        """)
+    void probesWithoutAChange(String state, int status) {
+        node.sh("cd " + folder + "/lvm; QUORATE_ROOT=.. ../usr/sbin/lvm vgchange -a y vg; rm calls; " + state);
+        var probe = lvm("probe", "");
+        assertThat(probe.status()).isEqualTo(status);
+        assertThat(probe.output()).hasLineCount(status == 7 ? 0 : 1);
+        assertThat(folder.resolve("lvm/calls")).doesNotExist();
+        assertThat(folder.resolve("run")).doesNotExist();
+    }
+
     @Test
     void activatesOnlyTaggedVolumes() {
         lvm("start", "");

@@ -38,13 +38,19 @@ class SystemdAgentTest {
             mount -t proc proc /proc
             mount -t tmpfs tmpfs /run
             mkdir -p /run/units /run/agents /run/systemd/system
+            mkdir /run/systemd/system-generators
+            for folder in /usr/lib /etc; do
+                folder=$folder/systemd/system-generators
+                [ ! -d $folder ] || mount -t tmpfs tmpfs $folder
+            done
             cp "$1"/* /run/agents
             for target in sysinit basic shutdown boot; do
                 printf '[Unit]\\nDefaultDependencies=no\\n' > /run/units/$target.target
             done
             mount -o remount,bind,ro /
             for folder in /tmp /var/tmp /var/log /var/lib; do mount -t tmpfs tmpfs $folder; done
-            exec env -i container=test SYSTEMD_UNIT_PATH=/run/units PATH=/usr/sbin:/usr/bin:/sbin:/bin \\
+            exec env -i container=test SYSTEMD_UNIT_PATH=/run/units:/run/systemd/generator \\
+                PATH=/usr/sbin:/usr/bin:/sbin:/bin \\
                 /usr/lib/systemd/systemd --system --unit=boot.target --log-target=null --show-status=0
             """;
 
@@ -205,6 +211,36 @@ class SystemdAgentTest {
         assertThat(start.output()).contains("enabled by /run/units/all.service.wants/db@main.service",
                 "it would start at boot with all.service");
         assertThat(start.status()).isEqualTo(6);
+    }
+
+    /** As podman's generator makes them of a Quadlet file. */
+    @Test
+    void refusesAGeneratedUnitOnlyIfItStartsAtBoot() {
+        unit("model", "[Service]\\nExecStart=/bin/sleep 1000");
+        run("""
+                mount -o remount,exec /run; cd /run/systemd/system-generators; cat > pods <<'END'
+                #!/bin/sh
+                cd $1; cp /run/units/model.service pod.service; cp pod.service idle.service
+                mkdir boot.target.wants; ln -s ../pod.service boot.target.wants
+                END
+                chmod +x pods; systemctl daemon-reload""");
+        assertThat(run("systemctl is-enabled pod").output()).isEqualTo("generated\n");
+        assertThat(agent("start", "pod").status()).isEqualTo(6);
+        assertThat(agent("start", "idle").status()).isZero();
+    }
+
+    @Test
+    void adoptsAUnitThatWasStartedByHandThroughItsTarget() {
+        unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
+        assertThat(agent("probe", "web")).isEqualTo(new Outcome(7, ""));
+        run("printf '[Unit]\\nWants=web.service\\n' > /run/units/app.target; systemctl start app.target");
+        assertThat(agent("probe", "web")).isEqualTo(new Outcome(0, "web.service is active\n"));
+        assertThat(run("ls /run/systemd/system").output()).isEmpty();
+        assertThat(agent("status", "web").status()).isZero();
+        assertThat(run("cat /run/systemd/system/web.service.d/*").output()).contains("Before=rgmanager.service");
+        assertThat(agent("start", "web").status()).isZero();
+        assertThat(agent("stop", "web").status()).isZero();
+        assertThat(agent("probe", "web")).isEqualTo(new Outcome(7, ""));
     }
 
     @Test

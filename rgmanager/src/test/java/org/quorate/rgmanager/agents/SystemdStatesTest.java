@@ -34,6 +34,13 @@ class SystemdStatesTest {
         assertThat(asked("status", active, sub)).isEqualTo(status);
     }
 
+    @ParameterizedTest(name = "{0} ({1})")
+    @CsvSource({"active, running, 0", "activating, start, 0", "activating, auto-restart, 160",
+        "deactivating, stop, 160", "inactive, dead, 7", "failed, failed, 7"})
+    void probesEachState(String active, String sub, int status) throws IOException {
+        assertThat(asked("probe", active, sub)).isEqualTo(status);
+    }
+
     @Test
     void aUnitThatIsBusyWithItselfIsNotStartedAgain() throws IOException {
         assertThat(asked("start", "refreshing", "refresh")).isZero();
@@ -54,6 +61,7 @@ class SystemdStatesTest {
     @Test
     void namesTheMainProcessOfTheUnit() throws IOException {
         try (var node = new Installed(folder)) {
+            node.sh("mount -t tmpfs run /run");
             node.program("systemctl", "echo ActiveState=active; case $* in *'-p MainPID'*) echo MainPID=12 ;; esac\n");
             var note = folder.resolve("note");
             node.agent("systemd", "status", Map.of("unit", "web"), "QUORATE_MAIN_PROCESS", note.toString());

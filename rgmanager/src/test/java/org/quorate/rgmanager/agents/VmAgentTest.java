@@ -71,6 +71,19 @@ class VmAgentTest {
         assertThat(calls()).containsExactly("start --force-boot 7-7", "shutdown 7-7");
     }
 
+    @ParameterizedTest
+    @CsvSource({"running, , 0", "paused, , 0", "in shutdown, , 160", "crashed, , 160", "shut off, , 7",
+        "shut off, Failed to connect socket, 7", "running, internal error, 1"})
+    void probesWithoutAChange(String state, String error, int status) throws IOException {
+        state(state);
+        if (error != null) {
+            Files.writeString(folder.resolve("virt/refuse.list"), error);
+        }
+        assertThat(vm("probe")).isEqualTo(
+                new Outcome(status, status == 7 || status == 1 ? "" : "the VM test is " + state + "\n"));
+        assertThat(folder.resolve("virt/calls")).doesNotExist();
+    }
+
     @Test
     void destroysAnUnresponsiveVmUnlessForbidden() throws IOException {
         vm("start");
