@@ -50,7 +50,7 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
      */
     public record Instance(String service, String node, String state, String score, String note, String role,
             boolean canTakeOver, long lagBytes) {
-        /** Release 0.3.0 tells only the state and the score. */
+        /** Without a role, as from the ricci of an older cluster, the state and the score decide. */
         public Instance {
             if (role == null) {
                 role = List.of("primary", "replica").contains(state) ? state : "";

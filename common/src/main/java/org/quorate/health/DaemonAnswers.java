@@ -51,12 +51,6 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         return service.is(ServiceState.STOPPED, ServiceState.FAILED) || service.partial();
     }
 
-    /** Whether a service may have a past failure, which an rgmanager of release 0.3.0 only explains. */
-    public static boolean mayHaveFailed(ServiceRecord service, long nowMs) {
-        return service.is(ServiceState.DISABLED)
-                || service.is(ServiceState.STARTED) && isRecent(service.transition(), nowMs);
-    }
-
     static boolean isRecent(long seconds, long nowMs) {
         return nowMs - seconds * 1000 < RECENT.toMillis();
     }

@@ -28,11 +28,13 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.internal.TypedDecision;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
 final class Scene {
@@ -104,14 +106,30 @@ final class Scene {
                         ? WEB.text() : "", "tried")).toList(), 0);
     }
 
-    /** The decisions are those of release 0.3.0, whose words tell their kinds. */
+    /** The kind that rgmanager gives a decision with these words. */
+    private static DecisionKind kindOf(Decision one) {
+        return switch (one.what()) {
+            case "disable" -> one.why().contains("by clusvcadm") ? DecisionKind.DISABLE
+                    : one.why().contains("recovery policy") ? DecisionKind.GIVE_UP : DecisionKind.OTHER;
+            case "unfreeze" -> DecisionKind.RESET;
+            default -> one.what().startsWith("start") ? DecisionKind.START
+                    : one.what().endsWith(" to recover") ? DecisionKind.FAILURE : DecisionKind.OTHER;
+        };
+    }
+
+    private List<ServiceFacts.PastFailure> pastFailures() {
+        var decisions = explanation().decisions().stream().map(one ->
+                new TypedDecision(one.number(), one.when(), one.node(), one.what(), one.why(), 0, kindOf(one)));
+        return ServiceFacts.PastFailure.of(web(), decisions.toList()).stream().toList();
+    }
+
     private ServiceFacts facts() {
         var replicas = after("scores ").flatMap(_ -> IntStream.rangeClosed(1, 3).mapToObj(node ->
                 new ServiceFacts.Replica(WEB, node, score(node).matches("\\d+") && !has("banned"), 0))).toList();
         var waits = after("waits ").map(words -> (words + " -").split(" ")).map(words -> new ServiceFacts.Wait(
                 "service:" + words[0], ServiceFacts.Reason.valueOf(words[1]),
                 words[2].equals("-") ? "" : "service:" + words[2])).toList();
-        return new ServiceFacts(replicas, ServiceFacts.ofFormer(List.of(explanation())).failures(), waits, List.of(),
+        return new ServiceFacts(replicas, pastFailures(), waits, List.of(),
                 after("hands off ").map(Integer::valueOf).toList(),
                 after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList());
     }

@@ -31,6 +31,7 @@ import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
+import org.quorate.wire.internal.Keepers;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
@@ -46,6 +47,7 @@ public final class LoneNode implements Closeable {
     private boolean inGroup;
     private long epoch = 1;
     private long joining;
+    private Keepers keepers = Keepers.NONE;
 
     /** Opens the sockets of both. */
     public LoneNode(Paths paths) throws IOException {
@@ -78,7 +80,10 @@ public final class LoneNode implements Closeable {
                         inGroup(false);
                     }
                     case CmanRequest.Send(var group, long in, _, var payload) -> {
-                        if (in == epoch) {
+                        if (in == epoch && group.equals(Keepers.GROUP)) {
+                            keepers = Keepers.read(payload).orElseThrow();
+                            install();
+                        } else if (in == epoch) {
                             subscribers.forEach(s ->
                                     s.tell(new CmanEvent.Delivered(group, in, new NodeId(1), payload)));
                         }
@@ -114,6 +119,7 @@ public final class LoneNode implements Closeable {
 
     private void install() {
         epoch++;
+        subscribers.forEach(s -> s.tell(keepers.announcement(epoch, new NodeId(1))));
         subscribers.forEach(s -> s.tell(new CmanEvent.EpochInstalled(present())));
     }
 

@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -25,10 +24,6 @@ final class DaemonLink<Q, R, E> implements Closeable {
     private FrameClient<Q, R, E> client;
     /** The {@link System#nanoTime} at which the latest request timed out; empty if it did not. */
     private Optional<Long> hungAt = Optional.empty();
-    /** Whether the daemon ended the connection instead of answering. */
-    private boolean ended;
-    /** When the socket was made whose daemon did so to {@link #askUnlessOlder}. */
-    private Optional<FileTime> olderSocket = Optional.empty();
 
     DaemonLink(Path socket, Protocol<Q, R, E> protocol, StatusReader.Options options, Optional<Q> subscription) {
         this.socket = socket;
@@ -43,36 +38,17 @@ final class DaemonLink<Q, R, E> implements Closeable {
             return Optional.empty();
         }
         hungAt = Optional.empty();
-        boolean greeted = false;
         try {
-            var daemon = connected();
-            greeted = true;
-            return Optional.of(daemon.call(request, options.limit())).filter(type::isInstance).map(type::cast);
+            return Optional.of(connected().call(request, options.limit())).filter(type::isInstance).map(type::cast);
         } catch (RefusedException refused) {
             return Optional.empty();
         } catch (IOException failed) {
             if (failed instanceof SocketTimeoutException || failed.getCause() instanceof TimeoutException) {
                 hungAt = Optional.of(System.nanoTime());
             }
-            ended = greeted && !hangs();
             close();
             return Optional.empty();
         }
-    }
-
-    /**
-     * Asks what a daemon of the last release does not know. It logs a warning and ends the connection, so it is not
-     * asked again until it has made a new socket.
-     */
-    <T> Optional<T> askUnlessOlder(Q request, Class<T> type) throws IOException {
-        var made = StatusReader.modified(socket);
-        if (made.equals(olderSocket)) {
-            return Optional.empty();
-        }
-        ended = false;
-        var reply = ask(request, type);
-        olderSocket = ended ? made : Optional.empty();
-        return reply;
     }
 
     private FrameClient<Q, R, E> connected() throws IOException {

@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.quorate.api.ccs.CcsEvent;
-import org.quorate.api.ccs.CcsProtocol;
-import org.quorate.api.ccs.CcsReply;
-import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.NodeId;
@@ -39,8 +35,7 @@ final class ReadinessReader {
     private final boolean watching;
     private final Duration limit;
     private final StatusReader.Options options;
-    private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
-    private final DaemonLink<InternalRequest, InternalReply, Void> ccsdInternal;
+    private final DaemonLink<InternalRequest, InternalReply, Void> ccsd;
     private CompletableFuture<List<MemberProbes>> round = CompletableFuture.completedFuture(List.of());
     /** The epoch and configuration of the last status, and those in which the round began. */
     private List<Long> state = List.of();
@@ -58,8 +53,7 @@ final class ReadinessReader {
         limit = watching ? BACKGROUND_LIMIT : options.limit();
         var socket = StatusSocket.of(paths, "ccsd");
         var patient = new StatusReader.Options(options.program(), limit.plus(MARGIN), Optional.empty());
-        ccsd = new DaemonLink<>(socket, CcsProtocol.LOCAL, patient, Optional.empty());
-        ccsdInternal = new DaemonLink<>(socket, InternalProtocol.MESSAGES, patient, Optional.empty());
+        ccsd = new DaemonLink<>(socket, InternalProtocol.MESSAGES, patient, Optional.empty());
     }
 
     /** Begins a round, if one is due. */
@@ -98,14 +92,9 @@ final class ReadinessReader {
             return List.of();
         }
         var unknown = List.of(MemberProbes.only(NodeReadiness.unknown(status.nodeName(), "its ccsd does not answer")));
-        try (ccsd; ccsdInternal) {
-            var probes = ccsdInternal.askUnlessOlder(new InternalRequest.ProbesQuery(limit.toMillis()),
-                    InternalReply.Probes.class).map(InternalReply.Probes::members);
-            if (probes.isPresent() || ccsdInternal.hangs()) {
-                return probes.orElse(unknown);
-            }
-            return ccsd.ask(new CcsRequest.ReadinessQuery(limit.toMillis()), CcsReply.Readiness.class)
-                    .map(former -> former.nodes().stream().map(MemberProbes::only).toList()).orElse(unknown);
+        try (ccsd) {
+            return ccsd.ask(new InternalRequest.ProbesQuery(limit.toMillis()), InternalReply.Probes.class)
+                    .map(InternalReply.Probes::members).orElse(unknown);
         } catch (IOException failed) {
             return unknown;
         }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsEvent;
@@ -120,11 +119,10 @@ public final class StatusReader implements Closeable {
                     new RefusalNote(paths).read());
         }
         var resources = resources();
-        var facts = !resources.services().ready() ? Optional.of(ServiceFacts.NONE) : rgmanagerInternal
-                .askUnlessOlder(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
-                .map(InternalReply.Facts::facts);
-        var explanations = explanations(resources.services(), service -> DaemonAnswers.needsExplanation(service)
-                || facts.isEmpty() && DaemonAnswers.mayHaveFailed(service, nowMs));
+        var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanagerInternal
+                .ask(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
+                .map(InternalReply.Facts::facts).orElse(ServiceFacts.NONE);
+        var explanations = explanations(resources.services());
         var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
@@ -132,8 +130,7 @@ public final class StatusReader implements Closeable {
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
-                added.in(resources.services(), nowMs), facts.orElseGet(() -> ServiceFacts.ofFormer(explanations)))
-                .status(nowMs, scrub);
+                added.in(resources.services(), nowMs), facts).status(nowMs, scrub);
     }
 
     /** The nodes with their links; none without cmand. */
@@ -146,11 +143,11 @@ public final class StatusReader implements Closeable {
         if (!InternalReply.Exclusions.arePossible(nodes)) {
             return InternalReply.Exclusions.NONE;
         }
-        return cmanInternal.askUnlessOlder(new InternalRequest.ExclusionsQuery(), InternalReply.Exclusions.class)
+        return cmanInternal.ask(new InternalRequest.ExclusionsQuery(), InternalReply.Exclusions.class)
                 .orElse(InternalReply.Exclusions.NONE);
     }
 
-    static Optional<FileTime> modified(Path file) {
+    private static Optional<FileTime> modified(Path file) {
         try {
             return Optional.of(Files.getLastModifiedTime(file));
         } catch (IOException absent) {
@@ -190,9 +187,9 @@ public final class StatusReader implements Closeable {
                         .orElse(DaemonAnswers.Resources.NONE.instances()));
     }
 
-    private List<Explanation> explanations(RgReply.Services services, Predicate<ServiceRecord> needed)
-            throws IOException {
-        var wanted = services.services().stream().filter(service -> services.ready() && needed.test(service)).toList();
+    private List<Explanation> explanations(RgReply.Services services) throws IOException {
+        var wanted = services.services().stream()
+                .filter(service -> services.ready() && DaemonAnswers.needsExplanation(service)).toList();
         explained.keySet().retainAll(Set.copyOf(wanted));
         var all = new ArrayList<Explanation>();
         int stopped = 0;

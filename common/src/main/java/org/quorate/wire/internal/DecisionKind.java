@@ -15,19 +15,6 @@ public enum DecisionKind {
     RESET,
     OTHER;
 
-    /**
-     * The reason of a decision that a command has asked for. The commands of release 0.3.0 know an administrator's
-     * disable by the words "by clusvcadm", so those stay whichever command it was.
-     */
+    /** The reason of a decision that a command has asked for. */
     public static final String BY_COMMAND = "asked for by clusvcadm or quorate";
-
-    /** The kind of a decision by a manager of release 0.3.0, which sends none, but always these words. */
-    static DecisionKind ofFormer(String what, String why) {
-        return switch (what) {
-            case "disable" -> why.contains("by clusvcadm") ? DISABLE
-                    : why.contains("recovery policy") ? GIVE_UP : OTHER;
-            case "unfreeze" -> RESET;
-            default -> what.startsWith("start") ? START : what.endsWith(" to recover") ? FAILURE : OTHER;
-        };
-    }
 }

@@ -16,7 +16,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         obstacles = List.copyOf(obstacles);
     }
 
-    /** A member that does not answer, or whose release 0.3.0 tells no more than this. */
+    /** A member of which no more is known, because it does not answer. */
     public static MemberProbes only(NodeReadiness readiness) {
         return new MemberProbes(readiness, List.of(), 0);
     }

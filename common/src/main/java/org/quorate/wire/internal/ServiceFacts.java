@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
@@ -41,13 +40,6 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         tied = List.copyOf(tied);
         handsOff = List.copyOf(handsOff);
         findings = List.copyOf(findings);
-    }
-
-    /** As much as the explanations by an rgmanager of release 0.3.0 tell. */
-    public static ServiceFacts ofFormer(List<Explanation> explanations) {
-        return new ServiceFacts(List.of(), explanations.stream().flatMap(one -> PastFailure.of(one.record(),
-                one.decisions().stream().map(TypedDecision::ofFormer).toList()).stream()).toList(), List.of(),
-                List.of(), List.of(), List.of());
     }
 
     /**

@@ -2,19 +2,14 @@ package org.quorate.wire.internal;
 
 import org.quorate.api.rgmanager.Decision;
 
-/** A {@link Decision} with its kind, as managers tell each other. Release 0.3.0 reads it as the former. */
+/** A {@link Decision} with its kind, as managers tell each other. */
 public record TypedDecision(long number, long when, int node, String what, String why, int restarts,
         DecisionKind kind) implements Comparable<TypedDecision> {
     public TypedDecision {
         var shown = new Decision(number, when, node, what, why, restarts);
         what = shown.what();
         why = shown.why();
-        kind = kind == null ? DecisionKind.ofFormer(what, why) : kind;
-    }
-
-    /** A decision that a manager of release 0.3.0 has explained. */
-    public static TypedDecision ofFormer(Decision one) {
-        return new TypedDecision(one.number(), one.when(), one.node(), one.what(), one.why(), one.restarts(), null);
+        kind = kind == null ? DecisionKind.OTHER : kind;
     }
 
     /** As clients get it. */

@@ -1,7 +1,6 @@
 package org.quorate.rgmanager.core;
 
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 
 import java.util.List;
 import java.util.Optional;
@@ -98,8 +97,7 @@ public final class EpochSync {
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.RECONCILES,
                     context.configuration().maintained().contains(context.self()), attributes));
             exchange = Optional.of(reports);
-            // cmand names no keepers while a node has release 0.3.0, whose manager would warn of each summary.
-            context.tell(summarizes && !attributes.keepers().isEmpty() ? reports.summary() : reports.report());
+            context.tell(summarizes ? reports.summary() : reports.report());
             deadline.begin(reports);
         }
     }
@@ -163,7 +161,6 @@ public final class EpochSync {
         context.agreed(true);
         fresh = false;
         met |= complete.managers().size() > 1 && !context.members().isTakingOver();
-        context.members().former(complete.former());
         maintenance.agreed(complete);
         replication.agreed(complete);
         var concluded = complete.conclude(context.records(), context.members()::wasOff,
@@ -176,9 +173,6 @@ public final class EpochSync {
         learnHistory(complete);
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
-        if (!complete.former().isEmpty()) {
-            disableAsFormerRelease(complete);
-        }
         reconciler.agreed(complete);
         records.remember();
         workers.each(Worker::agreed);
@@ -194,14 +188,6 @@ public final class EpochSync {
         known.putAll(complete.managers());
         if (lifecycle.is(Phase.LEAVING)) {
             lifecycle.leave();
-        }
-    }
-
-    /** Release 0.3.0 concludes this from its own cluster.conf, which may be behind. Otherwise the steward writes it. */
-    private void disableAsFormerRelease(ReportExchange complete) {
-        for (var service : context.services().stream().filter(context.targets()::isNotAutomatic).toList()) {
-            context.records().conclude(service, r -> r.in(DISABLED, complete.wallSeconds()));
-            conclude(complete, service, "disabled", "it was never started, and autostart is off");
         }
     }
 

@@ -46,19 +46,12 @@ final class OrderCalls {
 
     /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
     void heard(int from, GroupMessage.Ask ask, OrderCall call) {
-        var former = context.members().former();
-        if (former.isEmpty()) {
-            apply(ask.service(), ask.target(), call);
-        }
+        apply(ask.service(), ask.target(), call);
         var key = new PeerCalls.Key(from, ask.joining(), ask.id());
         if (ask.to() != context.self() || !peerCalls.isNew(key)) {
             return;
         }
-        if (!former.isEmpty()) {
-            peerCalls.answer(key, new Answer(ServiceResult.INVALID, 0, "rgmanager on "
-                    + context.nameOf(former.getFirst())
-                    + " is of release 0.3.0, which does not know this order; finish the upgrade first"));
-        } else if (call.kind() == Kind.RESTART) {
+        if (call.kind() == Kind.RESTART) {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
         } else {
             peerCalls.answer(key, answer(ask, call));

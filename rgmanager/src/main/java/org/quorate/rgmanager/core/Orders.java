@@ -33,8 +33,6 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 /**
  * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
  * managers have lost those. Every member reads an order from the write that carries it out, and one stores it.
- *
- * <p>Managers of release 0.3.0 would not conclude the same from the orders. While one is a member, the records count.
  */
 final class Orders {
     private final CoreContext context;
@@ -170,32 +168,12 @@ final class Orders {
         var orders = table.orders().all();
         orders.stream().filter(order -> !order.forever()).forEach(order -> unstored.add(order.name()));
         var services = orders.stream().flatMap(order -> OrderNames.serviceOf(order.name()).stream()).distinct();
-        if (!context.members().former().isEmpty()) {
-            Stream.concat(services, context.declared().stream()).distinct().forEach(this::readRecord);
-            correct(OrderNames.LOCKED, context.records().locked(), context.records().locked());
-            return List.of();
-        }
         if (says(OrderNames.LOCKED, !context.records().locked())) {
             context.records().lock(!context.records().locked());
         }
         var busy = complete.busy();
         return services.filter(service -> !busy.contains(service))
                 .flatMap(service -> restore(service, complete.wallSeconds()).stream()).toList();
-    }
-
-    private void readRecord(ServiceName service) {
-        var record = context.record(service);
-        boolean enabled = context.note(service).intent() != Intent.DISABLE;
-        correct(OrderNames.enabled(service), enabled, record.transition() != 0
-                && enabled != context.policy(service).autostart());
-        correct(OrderNames.frozen(service), record.frozen(), record.frozen());
-    }
-
-    /** Makes an order say so, if there is one or it is {@code needed}. */
-    private void correct(String name, boolean yes, boolean needed) {
-        if (says(name, !yes) || needed && !says(name, yes)) {
-            give(name, yes);
-        }
     }
 
     /** The reconciler stops a service that runs against its order. */
@@ -252,7 +230,7 @@ final class Orders {
 
     /** An absent node may have later orders. It must not keep a new one from lasting, unless it guards data too. */
     private void goOnUnlessDataIsAtStake() {
-        if (!forced && !unstored.isEmpty() && context.members().former().isEmpty() && !guardsData()) {
+        if (!forced && !unstored.isEmpty() && !guardsData()) {
             forced = true;
             context.tell(new GroupMessage.ForceAttributes());
         }
@@ -266,7 +244,7 @@ final class Orders {
     /** Whether all orders that were given are on enough disks to outlast a power cut. */
     boolean areStored() {
         unstored.removeIf(name -> table.value(0, name, false).isEmpty() && writes.storage().isConfirmed(table.stamp()));
-        return unstored.isEmpty() || !context.members().former().isEmpty();
+        return unstored.isEmpty();
     }
 
     /** Why no order can be stored until something changes, if so. */

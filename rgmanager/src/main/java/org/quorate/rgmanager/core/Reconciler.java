@@ -172,8 +172,7 @@ final class Reconciler {
         if (context.isOnline(record.owner())) {
             return record.owner();
         }
-        return record.owner() == 0 && context.online().contains(record.lastOwner())
-                && !context.isFormer(record.lastOwner()) ? record.lastOwner() : steward();
+        return record.owner() == 0 && context.online().contains(record.lastOwner()) ? record.lastOwner() : steward();
     }
 
     /** The member that acts for the services of no other. */

@@ -63,7 +63,7 @@ final class RecordUpdates {
     void written(int from, GroupMessage.Write delivered) {
         var service = delivered.record().name();
         var before = context.record(service);
-        var write = delivered.asMeant(before);
+        var write = delivered.asMeant();
         boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
             context.history().add(service, write.decided());

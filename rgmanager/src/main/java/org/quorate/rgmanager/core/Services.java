@@ -294,7 +294,6 @@ public final class Services {
             case GroupMessage.Exiting() -> {
                 context.say(Weight.EVENT, "Member " + from + " shutting down");
                 context.members().exits(from);
-                context.attributes().leaves(from);
                 context.changes().touchAll();
             }
         }

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceOrder.Ban;
 import org.quorate.api.rgmanager.ServiceOrder.LiftBan;
 import org.quorate.api.rgmanager.ServiceOrder.ResetFailures;
@@ -59,23 +58,6 @@ class EverydayOrdersTest extends OrderCases {
         assertRefused(new RestartResource(WEB, "10.0.0.2"), INVALID, "ambiguous; write service:web/ip:10.0.0.2 or");
         cluster.act(FREEZE, "web", 0);
         assertRefused(new RestartResource(WEB, "app"), FROZEN, "is frozen");
-        assertThat(changes()).isEmpty();
-    }
-
-    @Test
-    void refusesAllOrdersWhileAFormerReleaseIsAMember() {
-        start(PLAIN);
-        world.former.add(2);
-        world.membership.newEpoch();
-        cluster.pass(2);
-
-        List.of(new Ban(WEB, 1, 0), new LiftBan(WEB, 1), new ResetFailures(WEB), new RestartResource(WEB, "app"),
-                new SetManaged(WEB, "app", false), new ServiceOrder.CheckSettled(0))
-                .forEach(order -> assertRefused(order, INVALID, "rgmanager on n2 is of release 0.3.0"));
-
-        world.former.clear();
-        world.membership.newEpoch();
-        cluster.pass(10);
         assertThat(changes()).isEmpty();
     }
 

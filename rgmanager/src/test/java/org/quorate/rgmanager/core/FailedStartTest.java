@@ -81,13 +81,14 @@ class FailedStartTest {
     }
 
     @Test
-    void failedStartIsUnderstoodByTheFormerReleaseAndFromIt() {
+    void failedStartTravelsAsInTheLastRelease() {
         var starting = ServiceRecord.unwritten(ServiceName.parse("db")).ownedBy(1).in(ServiceState.STARTING, 5);
         var failed = new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, true);
-        var former = new GroupMessage.Write(starting.in(ServiceState.STARTED, 5), 2, false, false, List.of());
+        var sent = new GroupMessage.Write(starting.in(ServiceState.STARTED, 5), 2, false, false, List.of(), Intent.RUN,
+                true);
 
-        assertThat(failed.asSent().record()).isEqualTo(former.record());
-        assertThat(former.asMeant(starting)).isEqualTo(failed);
+        assertThat(failed.asSent()).isEqualTo(sent);
+        assertThat(sent.asMeant()).isEqualTo(failed);
     }
 
     /** Collects the states that the second node has for db, after each event of any core. */

@@ -62,7 +62,6 @@ final class SimulatedMembership {
             boolean awaited = node.up && node.life >= life && node.epoch.number() < number;
             if (awaited && number == epochs) {
                 node.epoch = epoch;
-                node.manager.filter(_ -> world.former.contains(node.id)).ifPresent(Services::reportingWhole);
                 node.tell(recorded);
                 node.tell(new ServicesEvent.EpochInstalled(epoch));
                 news.forEach(node::tell);

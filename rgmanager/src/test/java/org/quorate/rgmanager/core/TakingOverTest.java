@@ -29,7 +29,8 @@ class TakingOverTest {
     private static final ServiceName SERVICE = ServiceName.parse("service:a");
 
     private final Services manager = new Services(1,
-            Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000);
+            Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000)
+            .reportingWhole();
     private final List<ServicesEffect> effects = new ArrayList<>();
 
     @Test

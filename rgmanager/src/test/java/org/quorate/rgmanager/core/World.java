@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,8 +67,6 @@ public final class World {
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
     public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
-    /** The nodes whose managers report themselves as of release 0.3.0. */
-    final SortedSet<Integer> former = new TreeSet<>();
     /** By node: until when its messages to the managers are held up. */
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
@@ -270,19 +267,12 @@ public final class World {
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
-    private static GroupMessage asFormer(GroupMessage.Report own) {
-        return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
-                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), 2, own.maintained(),
-                own.attributes());
-    }
-
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
     private void send(Node from, long epoch, GroupMessage message) {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        var told = new ServicesEvent.Told(epoch, from.id,
-                message instanceof GroupMessage.Report report && former.contains(from.id) ? asFormer(report) : message);
+        var told = new ServicesEvent.Told(epoch, from.id, message);
         for (Node to : membership.members()) {
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {

@@ -89,11 +89,6 @@ public final class SimulatedNode {
         usesLocks = false;
     }
 
-    /** From its next start on, cmand announces the rules of release 0.3.0, or those of this one. */
-    public void installs(boolean lastRelease) {
-        rules = lastRelease ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
-    }
-
     /** Gives cmand the files that release 0.2.0 leaves behind: the number of its last epoch, and no voting record. */
     public void hasFilesWithoutRecords(long lastEpoch) {
         machine().disk().put(Cmand.EPOCH, lastEpoch);

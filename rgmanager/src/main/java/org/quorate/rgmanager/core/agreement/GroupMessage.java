@@ -52,7 +52,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    {@link #RECONCILES}; release 0.3.0 says 2, and sends each message by itself if another says less
+     * @param rules    {@link #RECONCILES}; release 0.4.0 ignores all orders beside a manager that says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      */
@@ -80,8 +80,7 @@ public sealed interface GroupMessage {
      * @param record    what is to be written
      * @param version   one more than that of the record it is made from; void if somebody else wrote in between
      * @param event     whether services that depend on this one are to be looked at
-     * @param forChange whether it is stopped for a change of cluster.conf, or freed when that is in use; release 0.3.0
-     *                  disables it meanwhile
+     * @param forChange whether it is stopped for a change of cluster.conf, or freed when that is in use
      * @param decided   what was decided with it, for display and for the verdict
      * @param intent    the purpose of the write
      * @param failedStart whether it says that the start has failed; the service stays starting until its stop begins
@@ -105,20 +104,14 @@ public sealed interface GroupMessage {
             this(record, version, event, forChange, decided, Intent.RUN);
         }
 
-        /** The form in which it travels. Release 0.3.0 counts a failed start only if that says started. */
+        /** The form in which it travels. As in release 0.4.0, the record of a failed start says started. */
         public Write asSent() {
             return failedStart ? failure(ServiceState.STARTED) : this;
         }
 
-        /**
-         * The meaning of a delivered write. Release 0.3.0 marks a failed start only by the lack of an event.
-         *
-         * @param before the record that it replaces
-         */
-        public Write asMeant(ServiceRecord before) {
-            boolean unmarked = !event && before.is(ServiceState.STARTING) && record.is(ServiceState.STARTED)
-                    && before.owner() == record.owner();
-            return failedStart || unmarked ? failure(ServiceState.STARTING) : this;
+        /** The meaning of a delivered write. */
+        public Write asMeant() {
+            return failedStart ? failure(ServiceState.STARTING) : this;
         }
 
         private Write failure(ServiceState state) {

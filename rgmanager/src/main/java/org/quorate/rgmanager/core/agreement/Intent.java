@@ -12,7 +12,7 @@ public enum Intent {
     DISABLE,
     /** It is meant to run, but could not be stopped. The writer asks the others to have its node fenced. */
     FENCE,
-    /** Release 0.2.0 wrote the record. A manager of 0.3.0 may still hand such a note on. */
+    /** Release 0.2.0 wrote the record. Managers hand such a note on through any number of rolling upgrades. */
     UNKNOWN;
 
     /**

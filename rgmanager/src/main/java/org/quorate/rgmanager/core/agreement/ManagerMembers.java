@@ -30,8 +30,6 @@ public final class ManagerMembers {
     private final SortedSet<Integer> maintained = new TreeSet<>();
     /** Whether this node is in {@link #maintained}, or about to be, because it is to be fenced. */
     private boolean evacuating;
-    /** The managers of release 0.3.0, as of the last agreement. */
-    private List<Integer> former = List.of();
     /** Victims of the epoch before. cmand reports a fencing after the first epoch that lacks its victim. */
     private List<Integer> formerVictims = List.of();
     /** The current epoch as cmand installed it; NONE before the first. */
@@ -164,23 +162,13 @@ public final class ManagerMembers {
         return online().stream().min(Comparator.comparing(managers::get)).orElse(0);
     }
 
-    /** These managers are of release 0.3.0, and no others. */
-    public void former(List<Integer> nodes) {
-        former = nodes;
-        chooseSteward();
-    }
-
-    public List<Integer> former() {
-        return former;
-    }
-
-    /** The manager that does what falls to no other: the first that joined and is not of release 0.3.0; 0 for none. */
+    /** The manager that does what falls to no other: the first that joined and is not ending; 0 for none. */
     public int steward() {
         return steward;
     }
 
     private void chooseSteward() {
-        steward = managers.keySet().stream().filter(node -> !former.contains(node) && !exiting.contains(node))
+        steward = managers.keySet().stream().filter(node -> !exiting.contains(node))
                 .min(Comparator.comparing(managers::get)).orElse(0);
     }
 

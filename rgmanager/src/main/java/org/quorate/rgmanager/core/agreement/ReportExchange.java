@@ -77,11 +77,6 @@ public final class ReportExchange {
         return managers.keySet().stream().filter(node -> !managers.get(node).equals(before.get(node))).toList();
     }
 
-    /** The managers of release 0.3.0. */
-    public List<Integer> former() {
-        return reports.keySet().stream().filter(node -> reports.get(node).rules() < Report.RECONCILES).toList();
-    }
-
     /** What any of them knows to have happened and not to be decided about. */
     public List<Occurrence> unhandled() {
         return reports.values().stream().flatMap(r -> r.unhandled().stream()).distinct().toList();

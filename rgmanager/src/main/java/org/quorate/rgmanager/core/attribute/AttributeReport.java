@@ -7,11 +7,11 @@ import org.quorate.wire.internal.Keepers;
 /**
  * A manager's table, as it reports it when an epoch begins.
  *
- * @param understood true in every report, and not read here; without it, release 0.3.0 sends no write
+ * @param understood true in every report, and not read; it is part of the digests that release 0.4.0 compares
  * @param complete   whether it has been with the others ever since they were known to have the newest values
  * @param stamp      the age of {@code passing}
  * @param passing    the values that last until a reboot
- * @param keepers    those of the epoch's voting record; no element if the manager or any cmand is of release 0.3.0
+ * @param keepers    those of the epoch's voting record, as the only element
  * @param keeps      whether it is complete, and has been a keeper since it became so
  * @param claim      the era that its last agreement chose for the managers of then; 0 after a start or a loss of quorum
  * @param claimants  those managers

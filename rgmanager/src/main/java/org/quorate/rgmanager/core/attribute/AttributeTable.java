@@ -35,8 +35,6 @@ public final class AttributeTable {
     private boolean complete;
     /** See {@link AttributeReport#keeps}; implies {@link #complete}. */
     private boolean keeps;
-    /** Whether the last agreement followed the rules of release 0.3.0, which have no keepers in the record. */
-    private boolean formerRules;
     /** The nodes that may have newer stored values; empty while {@link #complete}. */
     private List<Integer> missed = List.of();
     /** The era that the managers of the last agreement have or seek. */
@@ -69,11 +67,11 @@ public final class AttributeTable {
     /**
      * The report for an epoch.
      *
-     * @param recorded the keepers in its voting record, if its cmands store any
+     * @param recorded the keepers in its voting record
      */
-    public AttributeReport report(Optional<Keepers> recorded) {
+    public AttributeReport report(Keepers recorded) {
         return new AttributeReport(true, complete, complete ? toStore() : own, passing,
-                values.values().stream().filter(value -> !value.forever()).toList(), recorded.stream().toList(), keeps,
+                values.values().stream().filter(value -> !value.forever()).toList(), List.of(recorded), keeps,
                 succession.era(), succession.managers());
     }
 
@@ -85,10 +83,8 @@ public final class AttributeTable {
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
             IntToLongFunction startOf) {
-        formerRules = reports.values().stream().anyMatch(report -> report.keepers().isEmpty());
-        var recorded = formerRules ? Keepers.NONE : reports.firstEntry().getValue().keepers().getFirst();
-        var read = formerRules ? ReadQuorum.ofFormerRelease(reports, configured)
-                : ReadQuorum.of(recorded, reports, configured);
+        var recorded = reports.firstEntry().getValue().keepers().stream().findFirst().orElse(Keepers.NONE);
+        var read = ReadQuorum.of(recorded, reports, configured);
         values.clear();
         show(read.newest());
         Collections.max(reports.values(), Comparator.comparing(AttributeReport::stamp)).passing().stream()
@@ -109,14 +105,12 @@ public final class AttributeTable {
             return;
         }
         long newest = reports.values().stream().mapToLong(report -> Math.max(report.stored().stamp().era(),
-                formerRules ? 0 : Math.max(report.claim(), recorded.era()))).max().orElseThrow();
+                Math.max(report.claim(), recorded.era()))).max().orElseThrow();
         succession = new Succession(newest + 1, managers, read.sources(), configured.size());
         view = Stream.of(managers.stream(), recorded.nodes().stream(), reports.values().stream()
                         .map(AttributeReport::stored).filter(copy -> copy.stamp().era() == stored.era())
                         .flatMap(copy -> copy.view().stream())).flatMap(nodes -> nodes).distinct().sorted().toList();
-        if (complete && formerRules) {
-            beginByFormerRules();
-        } else if (complete) {
+        if (complete) {
             // Readers without the record heed only the views of the newest era, and must not miss this one.
             stored = Collections.max(List.of(stored, new Stamp(recorded.era(), 0)));
         }
@@ -139,10 +133,6 @@ public final class AttributeTable {
         view = named.nodes();
     }
 
-    private void beginByFormerRules() {
-        begin(succession.keepersAmong(succession.managers()).orElseThrow(), new Stamp(succession.era(), 0));
-    }
-
     /** An administrator says that these managers know enough. */
     public void force() {
         if (complete) {
@@ -151,19 +141,6 @@ public final class AttributeTable {
         complete = true;
         keeps = true;
         missed = List.of();
-        if (formerRules) {
-            succession = new Succession(stored.era() + 1, succession.managers(), succession.sources(),
-                    succession.configured());
-            beginByFormerRules();
-        }
-    }
-
-    /** A manager is shutting down. Only release 0.3.0 takes it out of the view before the next agreement. */
-    public void leaves(int node) {
-        if (formerRules && complete && view.size() > 1 && view.contains(node)) {
-            view = view.stream().filter(other -> other != node).toList();
-            stored = stored.next();
-        }
     }
 
     /** Applies a write, unless it is one of a stored value and there are no keepers. */

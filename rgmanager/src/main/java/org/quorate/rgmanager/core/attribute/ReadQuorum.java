@@ -51,18 +51,6 @@ record ReadQuorum(StoredAttributes newest, List<Integer> missed, List<Integer> s
         return new ReadQuorum(newest, missed, List.of());
     }
 
-    /** The weaker rule of release 0.3.0. All members must reach one verdict, so it applies while one is that old. */
-    static ReadQuorum ofFormerRelease(SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured) {
-        var all = List.copyOf(reports.keySet());
-        var complete = where(all, node -> reports.get(node).complete());
-        var newest = newest(reports, complete.isEmpty() ? all : complete);
-        var last = newest.isBlank() ? configured : where(newest.view(), configured::contains);
-        var missed = without(last, all);
-        int back = last.size() - missed.size();
-        boolean trusted = !complete.isEmpty() || back > missed.size() || back > 0 && isMajority(all, configured);
-        return new ReadQuorum(newest, trusted ? List.of() : missed, all);
-    }
-
     private static StoredAttributes newest(SortedMap<Integer, AttributeReport> reports, List<Integer> nodes) {
         return nodes.stream().map(node -> reports.get(node).stored()).max(Comparator.comparing(StoredAttributes::stamp))
                 .orElseThrow();

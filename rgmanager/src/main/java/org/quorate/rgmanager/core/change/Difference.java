@@ -17,10 +17,7 @@ import org.quorate.rgmanager.core.tree.ResourceAttribute;
  * @param effect what it means to the running resource; {@code EQUAL} if only rgmanager reads the attribute
  */
 record Difference(String line, Comparison effect) {
-    /**
-     * The attributes of a service or VM that its agent ignores. They are not marked in the agents' metadata, because
-     * a running rgmanager of release 0.3.0 restarts all resources whose marks an upgrade has changed.
-     */
+    /** The attributes of a service or VM that its agent ignores. They are not marked in the agents' metadata. */
     private static final List<String> POLICY = List.of("domain", "autostart", "exclusive", "recovery", "hardrecovery",
             "depend", "depend_mode", "max_restarts", "restart_expire_time", "priority");
 

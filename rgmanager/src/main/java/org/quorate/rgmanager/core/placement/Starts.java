@@ -3,7 +3,6 @@ package org.quorate.rgmanager.core.placement;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,9 +26,6 @@ import org.quorate.rgmanager.core.request.RefusalReasons;
 
 /** The {@link Target} of a service that nobody runs. */
 final class Starts {
-    /** How long a manager of release 0.3.0 gets to finish the move for which it may have stopped a service. */
-    private static final Duration FORMER_MOVE = Duration.ofSeconds(2);
-
     private final Targets targets;
     private final ClusterState cluster;
     private final ServiceName service;
@@ -61,7 +57,7 @@ final class Starts {
 
     /** The wait that comes before any choice of a node. */
     Optional<Target> obstacle() {
-        return lastingObstacle().or(this::retry).or(this::formerMove).or(this::joiningMember);
+        return lastingObstacle().or(this::retry).or(this::joiningMember);
     }
 
     private Optional<Target> lastingObstacle() {
@@ -97,13 +93,6 @@ final class Starts {
                 : Optional.of(new Wait(Reason.RETRY, "the next attempt to start it, in "
                         + cluster.now().until(due).toSeconds() + " s; clusvcadm -e " + service
                         + " tries now, and -d ends the attempts", due));
-    }
-
-    private Optional<Target> formerMove() {
-        var due = targets.tracks().of(service).since().plus(FORMER_MOVE);
-        return record.is(STOPPED) && cluster.isFormer(record.lastOwner()) && !cluster.central()
-                && cluster.online().contains(record.lastOwner()) && cluster.now().isBefore(due)
-                ? Optional.of(new Wait(Reason.BUSY, "", due)) : Optional.empty();
     }
 
     /** Without this wait the first manager of a cold start would take all services. */

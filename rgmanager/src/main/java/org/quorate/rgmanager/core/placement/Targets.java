@@ -67,7 +67,7 @@ public record Targets(ClusterState cluster, Tracks tracks) {
     private Target ownerless(ServiceRecord record) {
         var service = record.name();
         if (record.is(DISABLED)) {
-            // Release 0.3.0 disables a service while it replaces it, and may have died in between.
+            // Such a record is handed on from release 0.3.0, which disabled a service while it replaced it.
             return cluster.note(service).intent() == Intent.RUN && !cluster.isOnline(record.lastOwner())
                     ? new Mark(STOPPED, "it was disabled only for a change of configuration") : STAY;
         }

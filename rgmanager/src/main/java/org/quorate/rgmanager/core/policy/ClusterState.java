@@ -142,11 +142,6 @@ public interface ClusterState {
         return false;
     }
 
-    /** Whether a member's manager is of release 0.3.0, which reacts to events and keeps no orders. */
-    default boolean isFormer(int node) {
-        return false;
-    }
-
     /** Whether a change of configuration holds a service on this member. */
     default boolean reconfiguring(ServiceName service) {
         return false;

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Keepers;
 
 /** The copies of the stored attributes on the managers' disks: who has which, and who becomes a keeper. */
 public final class AttributeStorage {
@@ -52,7 +53,7 @@ public final class AttributeStorage {
     /** This manager's table, for the present epoch. */
     public AttributeReport report() {
         return table.report(recorded.filter(one -> one.epoch() == context.members().epoch())
-                .map(ServicesEvent.KeepersRecorded::keepers));
+                .map(ServicesEvent.KeepersRecorded::keepers).orElse(Keepers.NONE));
     }
 
     void agreed() {

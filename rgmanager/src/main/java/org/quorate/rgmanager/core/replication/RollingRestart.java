@@ -41,7 +41,7 @@ final class RollingRestart {
         }
     }
 
-    /** A manager of release 0.3.0 publishes no version, and restarts its instance itself. */
+    /** A manager that has published no version is not waited for. */
     private boolean isAppliedByAll() {
         String own = Integer.toString(context.configuration().version());
         return context.online().stream()

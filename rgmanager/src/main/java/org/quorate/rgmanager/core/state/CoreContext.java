@@ -334,17 +334,12 @@ public final class CoreContext implements MasterView {
 
     @Override
     public Optional<String> order(String name) {
-        return members.former().isEmpty() ? attributes.orders().value(name) : Optional.empty();
+        return attributes.orders().value(name);
     }
 
     @Override
     public boolean mayKnowLaterOrders(int node) {
         return attributes.hasHadKeepers() && attributes.missed().contains(node) && members.isMember(node);
-    }
-
-    @Override
-    public boolean isFormer(int node) {
-        return members.former().contains(node);
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class PeerCalls {
         return id;
     }
 
-    /** Has all members apply an order, and one answer. A manager of release 0.3.0 sees a request that it refuses. */
+    /** Has all members apply an order, and one answer. The request in the message is a placeholder. */
     public void order(int to, ServiceName service, int node, OrderCall order, String why, Consumer<Answer> then) {
         put(new GroupMessage.Ask(to, context.members().joining(), ++last, ServiceRequest.STATUS_INQUIRY, service, node,
                 false, false, why, List.of(), List.of(order)), then);

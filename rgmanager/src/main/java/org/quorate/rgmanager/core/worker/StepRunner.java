@@ -106,7 +106,7 @@ final class StepRunner {
         expectations = permission.arrival().expectations();
         asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
         enables = request == ServiceRequest.ENABLE || asking != 0 && (job.domain() || context.central()
-                || context.isUnit(service) || context.isFormer(asking));
+                || context.isUnit(service));
         relocating = false;
         expecting = Optional.empty();
         var plans = new RequestPlans(context);

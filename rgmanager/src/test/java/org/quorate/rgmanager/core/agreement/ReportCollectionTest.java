@@ -26,7 +26,7 @@ class ReportCollectionTest {
           5 5 5 5  | ''                         | all have the same records
           5 5 5 0  | 1 Supplement, 4 Supplement | one of each kind sends its records
           4 5 6 5  | 1 Supplement, 2 Supplement, 3 Supplement | an epoch has ended in the middle of some writes
-          5 5 6* 5 | 1 Report, 2 Report, 4 Report | release 0.3.0 needs whole reports
+          5 5 6* 5 | 1 Report, 2 Report, 4 Report | one whole report needs all
           7        | ''                         | a manager alone needs nothing
         """)
     void allHaveEveryReportAtTheSamePlaceInTheOrder(String managers, String later, String because) throws Exception {

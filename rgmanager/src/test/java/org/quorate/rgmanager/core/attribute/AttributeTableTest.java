@@ -41,7 +41,7 @@ class AttributeTableTest {
         var reports = new TreeMap<Integer, AttributeReport>();
         for (String copy : copies.split(" ")) {
             int node = copy.charAt(0) - '0';
-            reports.put(node, started(copy(node, copy.substring(2))).report(Optional.of(keepers(keepers))));
+            reports.put(node, started(copy(node, copy.substring(2))).report(keepers(keepers)));
         }
         var table = started(StoredAttributes.NONE);
 
@@ -51,33 +51,6 @@ class AttributeTableTest {
         assertThat(table.isComplete()).isEqualTo(missed == null);
         assertThat(table.toStore().values()).isEqualTo(reports.get(newest).stored().values());
         assertThat(table.write(STALE, 1)).as("a write before the record names the keepers").isFalse();
-    }
-
-    @ParameterizedTest(name = "{4}")
-    @CsvSource(delimiter = '|', textBlock = """
-        # nodes | last view | back | missed | because
-          2     | 12        | 1    | 2      | either of two may have gone on alone
-          2     | 1         | 1    |        | it went on alone
-          3     | 123       | 23   |        | most of the last view
-          3     | 12        | 23   |        | a majority of all, of which one was there to the end
-          3     | 1         | 23   | 1      | both had left in order
-          5     | 123       | 1    | 23     | a minority of either
-          2     | 13        | 1    |        | the other one was removed
-          2     |           | 1    | 2      | nothing is stored, and the other may have something
-          3     |           | 12   |        | a new cluster
-        """)
-    void verdictBesideTheFormerReleaseIsThatReleasesVerdict(int nodes, String view, String back, String missed,
-            String because) {
-        var stored = new StoredAttributes(new Stamp(7, 0), ids(view), List.of());
-        var reports = new TreeMap<Integer, AttributeReport>();
-        ids(back).forEach(node -> reports.put(node, started(stored).report(Optional.empty())));
-        var table = started(stored);
-
-        table.agree(1, reports, IntStream.rangeClosed(1, nodes).boxed().toList(), _ -> 1);
-
-        assertThat(table.missed()).as(because).isEqualTo(ids(missed));
-        assertThat(table.write(STALE, 1)).isEqualTo(missed == null);
-        assertThat(table.stamp()).isEqualTo(missed == null ? new Stamp(8, 1) : stored.stamp());
     }
 
     @ParameterizedTest(name = "{4}")
@@ -110,10 +83,10 @@ class AttributeTableTest {
     @Test
     void handoverIsFoundBesideACopyOfTheRecordedEra() {
         var behind = started(copy(2, "6:12"));
-        var recorded = Optional.of(keepers("7:12/1"));
+        var recorded = keepers("7:12/1");
         behind.agree(1, new TreeMap<>(Map.of(2, behind.report(recorded), 3, started(copy(3, "-")).report(recorded))),
                 List.of(1, 2, 3), _ -> 1);
-        var unknown = Optional.of(keepers("8?"));
+        var unknown = keepers("8?");
         var table = started(copy(1, "7:12"));
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(unknown), 2, started(behind.toOwnDisk()).report(unknown))),
@@ -124,7 +97,7 @@ class AttributeTableTest {
 
     @Test
     void waitingNodeReportsItsOwnCopyAndNotTheOneThatItShows() {
-        var keepers = Optional.of(keepers("7:12/1"));
+        var keepers = keepers("7:12/1");
         var blank = started(StoredAttributes.NONE);
 
         blank.agree(1, new TreeMap<>(Map.of(1, blank.report(keepers), 3, started(copy(3, "6")).report(keepers))),
@@ -140,14 +113,14 @@ class AttributeTableTest {
             table.write(NodeAttribute.of(node, "score", false, Optional.of("5")), 1);
         }
 
-        table.agree(2, new TreeMap<>(Map.of(1, table.report(Optional.empty()))), List.of(1, 2, 3),
+        table.agree(2, new TreeMap<>(Map.of(1, table.report(Keepers.NONE))), List.of(1, 2, 3),
                 node -> node % 3);
 
         assertThat(table.all()).extracting(NodeAttribute::node).containsExactly(1);
     }
 
     private static void agreeAlone(AttributeTable table, Keepers recorded) {
-        table.agree(1, new TreeMap<>(Map.of(1, table.report(Optional.of(recorded)))), List.of(1, 2), _ -> 1);
+        table.agree(1, new TreeMap<>(Map.of(1, table.report(recorded))), List.of(1, 2), _ -> 1);
     }
 
     /** ERA:NODES/NEEDED, or ERA? if they are unknown. */

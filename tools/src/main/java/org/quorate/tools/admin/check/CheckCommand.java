@@ -74,7 +74,7 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             return new InternalClient(socket, "quorate").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
                     .map(reply -> ((InternalReply.Untested) reply).why())
-                    .orElse(Map.of(THIS_NODE, "its ccsd has ended, or is of release 0.3.0"));
+                    .orElse(Map.of(THIS_NODE, "its ccsd has ended"));
         } catch (IOException | RefusedException silent) {
             return Map.of(THIS_NODE, "its ccsd does not answer");
         }
