@@ -99,7 +99,9 @@ public final class StatusCheck {
                         + " -o metadata");
             }
             return metadata.knowsStatus() ? ask(device, program.get(), metadata)
-                    : failed(device, State.UNASKED, "does not list the action status in its metadata");
+                    : failed(device, State.UNASKED, metadata.actions().contains("status")
+                            ? "lists no parameter action in its metadata, so it might fence when asked for the status"
+                            : "does not list the action status in its metadata");
         } catch (IOException unanswered) {
             return failed(device, State.UNKNOWN, unanswered.getMessage());
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.CmanReply;
@@ -72,7 +73,10 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         causes.replaceAll((_, cause) -> scrub.apply(cause));
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
         var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
-        var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(),
+        var orders = new OrderProblems(facts.orders(),
+                all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
+        var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(), orders.all(),
+                        orders.ofReserved(known),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))
@@ -113,7 +117,14 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
 
     private long fenceTestedMs() {
         long oldest = ofMembers().stream().mapToLong(MemberProbes::fenceTestedMillis).min().orElse(0);
-        return oldest == MemberProbes.NO_DEVICES ? Evidence.NO_DEVICES : oldest;
+        return oldest == MemberProbes.NO_DEVICES || isNoDeviceTestable() ? Evidence.NO_DEVICES : oldest;
+    }
+
+    private boolean isNoDeviceTestable() {
+        var untestable = ofMembers().stream().flatMap(one -> one.untestable().keySet().stream()).toList();
+        return !untestable.isEmpty() && config.stream().flatMap(file -> file.nodes().stream())
+                .flatMap(node -> node.methods().stream()).flatMap(method -> method.devices().stream())
+                .allMatch(device -> untestable.contains(device.name()));
     }
 
     private List<MemberProbes> ofMembers() {

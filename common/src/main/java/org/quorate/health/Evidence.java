@@ -15,11 +15,11 @@ import org.quorate.wire.internal.ServiceFacts;
  * @param waits      why stopped services do not start
  * @param accepted   the accepted warnings whose end has not come
  * @param fenceTestedMs wall-clock time of the oldest of the members' latest tests of fence devices; 0 if one is
- *                   untested, and -1 if there are none
+ *                   untested, and -1 if there are none. Devices that cannot be tested do not count
  */
 public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings,
         List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs) {
-    /** The time of the tests in a cluster without fence devices. */
+    /** The time of the tests in a cluster without fence devices that can be tested. */
     public static final long NO_DEVICES = -1;
     /** What a ricci of release 0.2.0 tells. */
     public static final Evidence NONE = new Evidence(List.of(), Map.of(), List.of());

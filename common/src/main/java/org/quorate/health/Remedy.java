@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.ServiceFacts;
 
@@ -17,7 +18,14 @@ public enum Remedy {
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
             + " itself."),
     UNLOCK("Starts are locked. Unlock them (clusvcadm -u), and it starts by itself."),
-    UNFREEZE("It is frozen, so nothing starts it. Unfreeze it (clusvcadm -U {0})."),
+    UNFREEZE("It is frozen, so nothing starts it. Run quorate service resume {0}."),
+    RESUME_NODE("It is left alone while {1} is paused. When the work is done, run quorate resume {1}."),
+    RESUME_FENCED("{1} was paused, and has been fenced since. Run quorate resume {1} to release its services."),
+    RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run quorate start {1} and quorate"
+            + " resume {1}, or make sure that it is off and run quorate resume {1} --off."),
+    REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing, stop"
+            + " it by hand on {1}, and confirm that (clusvcadm -d {0} --stopped)."),
+    AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog.");
@@ -44,6 +52,12 @@ public enum Remedy {
     /** Whether a problem ends with that of another service. */
     static boolean isConsequence(HealthProblem problem) {
         return problem.advice().equals(AWAIT_DEPENDENCY.text());
+    }
+
+    /** Whether a problem is the state of a service that a paused node keeps. */
+    static boolean isOfReserved(HealthProblem problem) {
+        return problem.is(ProblemKind.SERVICE_UNKNOWN, ProblemKind.SERVICE_DOWN, ProblemKind.SERVICE_FROZEN) && Stream
+                .of(RESUME_NODE, RESUME_FENCED, RESUME_ABSENT).anyMatch(one -> one.text().equals(problem.advice()));
     }
 
     /** The problem of a stopped service, with what would make it start. */

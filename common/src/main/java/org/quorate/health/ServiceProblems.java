@@ -1,6 +1,7 @@
 package org.quorate.health;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The problems that the states of services and instances show, in a partition with quorum. */
@@ -13,8 +14,11 @@ record ServiceProblems(Survey survey) {
         var locked = Stream.of(ProblemKind.LOCKED.ofCluster()).filter(_ -> view.locked());
         var instances = view.instances().stream().filter(one -> one.state().equals("failed"))
                 .map(one -> ProblemKind.INSTANCE_FAILED.ofService(one.service(), one.node()).because(one.note()));
+        var reserved = view.evidence().findings().stream().filter(Remedy::isOfReserved).map(HealthProblem::subject)
+                .collect(Collectors.toSet());
         return Stream.concat(Stream.concat(locked, instances).map(problem -> problem.seenBy(view.node())),
-                view.services().stream().flatMap(service -> of(service).stream()).map(survey::explained));
+                view.services().stream().filter(service -> !reserved.contains(service.name()))
+                        .flatMap(service -> of(service).stream()).map(survey::explained));
     }
 
     private Optional<HealthProblem> of(ClusterStatus.Service service) {

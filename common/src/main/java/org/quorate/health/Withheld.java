@@ -42,7 +42,7 @@ public final class Withheld {
     public static ServiceFacts from(ServiceFacts facts) {
         return new ServiceFacts(facts.replicas(), facts.failures().stream().map(one ->
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
-                facts.waits(), facts.tied(), facts.handsOff(), facts.findings());
+                facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders());
     }
 
     /** Without its note. */

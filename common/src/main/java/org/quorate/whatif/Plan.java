@@ -22,7 +22,8 @@ public record Plan(byte[] draft, List<Step> steps) {
     /** The orders and updates whose effect can be predicted. */
     public enum Action {
         ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
-        FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON;
+        FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON, RELEASE,
+        APPLY_UPDATE;
 
         /** Whether it is about a node, and changes cluster.conf. */
         public boolean isMaintenance() {
@@ -82,6 +83,9 @@ public record Plan(byte[] draft, List<Step> steps) {
                 case MANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, true));
                 case HANDS_OFF -> new Message.Order(new ServiceOrder.HandsOff(id));
                 case HANDS_ON -> new Message.Order(new ServiceOrder.HandsOn(id, false));
+                case RELEASE -> new Message.Order(new ServiceOrder.HandsOn(id, true));
+                case APPLY_UPDATE -> new Message.Order(service.isEmpty() ? new ServiceOrder.ApplyUpdates(id)
+                        : new ServiceOrder.ApplyUpdate(name()));
                 case MAINTENANCE_ON, MAINTENANCE_OFF -> throw new IllegalStateException("maintenance is an update");
             };
         }

@@ -1,7 +1,9 @@
 package org.quorate.whatif;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
 
 /**
  * The effect of a {@link Plan}.
@@ -12,17 +14,37 @@ import org.quorate.api.rgmanager.ServiceChange;
  * @param unknown  why nothing is known of the services; else empty
  * @param pauses   those that begin or end
  * @param fails    whether one of the orders would fail; a remark says why
+ * @param postponed the changes of the draft that wait for the end of a pause
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails) {
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed) {
+
+    /**
+     * A service that goes on by its old definition.
+     *
+     * @param pausedNode the node whose pause is the reason; empty if only the service was paused
+     * @param abandoned  its running resources that the draft removes without a replacement
+     */
+    public record Postponed(ServiceName service, String pausedNode, List<String> abandoned) {
+        /** A sentence for people. */
+        public String line() {
+            return service + " keeps its old definition: the change waits for 'quorate "
+                    + (pausedNode.isEmpty() ? "service resume " + service : "resume " + pausedNode) + "'.";
+        }
+    }
     /** A preview in which no pause begins or ends, and no order fails. */
     public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
-        this(votes, services, remarks, unknown, List.of(), false);
+        this(votes, services, remarks, unknown, List.of(), false, List.of());
     }
 
     /** The preview of a plan that could not be rehearsed. */
     public static Preview unknown(String why) {
         return new Preview(List.of(), List.of(), List.of(), why);
+    }
+
+    /** The remarks, and a line for each change that waits. */
+    public List<String> notes() {
+        return Stream.concat(remarks.stream(), postponed.stream().map(Postponed::line)).distinct().toList();
     }
 
     /** Whether a service runs now and not afterwards, although cluster.conf keeps it. */

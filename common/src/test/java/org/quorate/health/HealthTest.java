@@ -172,7 +172,7 @@ class HealthTest {
         # facts, besides that web is stopped                  | first | the remedy for web
           nothing                                             | web   | Remove the cause, then enable it
           locked                                              | web   | Unlock them
-          frozen, locked                                      | web   | clusvcadm -U web
+          frozen, locked                                      | web   | quorate service resume web
           waits web RETRY                                     | web   | the cluster tries again by itself
           waits web NO_NODE                                   | web   | No member may run it
           waits web DEPENDENCY db, also db STOPPED            | db    | Repair db first
@@ -197,7 +197,7 @@ class HealthTest {
     @Test
     void aRemedyHasAtMostTwoSentences() {
         assertThat(Stream.concat(Stream.of(ProblemKind.values()).map(kind -> kind.ofCluster("a", "b", "c").remedy()),
-                Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b")))))
+                Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b", "c")))))
                 .allSatisfy(text -> assertThat(text.split("\\. ")).hasSizeLessThan(3));
     }
 
@@ -218,5 +218,28 @@ class HealthTest {
     void manualPageListsEveryKind() throws IOException {
         assertThat(Files.readString(Path.of("../docs/man/quorate.md")))
                 .contains(Stream.of(ProblemKind.values()).map(kind -> "`" + kind.text() + "`").toList());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        paused script:app                 | warning  | resource-paused         | quorate service resume web.
+        runs by 1                         | warning  | update-pending          | quorate service resume web.
+        runs by 1, frozen, reserved by n1 | warning  | update-pending          | quorate resume n1.
+        removed STARTED, no root          | warning  | service-abandoned       | quorate service stop old.
+        removed STARTED, reserved by n1   | warning  | service-abandoned       | quorate resume n1.
+        removed FAILED                    | warning  | service-abandoned       | Its stop has failed
+        ban until 0                       | well     | service-banned          | quorate service clear web n2
+        ban until 60                      | well     | service-banned          | 1970-01-01T00:01:00Z
+        untestable pdu                    | well     | fence-device-untestable | fence_node
+        frozen, reserved by n1            | warning  | service-frozen          | quorate resume n1.
+        frozen, reserved by n1, web stopped                 | critical | service-down    | quorate resume n1.
+        frozen, reserved by n3, on n3, n3 offline           | critical | service-unknown | quorate resume n3 --off
+        frozen, reserved by n3, on n3, n3 offline, seen off | critical | service-unknown | has been fenced
+        """)
+    void namesTheCommandThatEndsAnOrder(String facts, String verdict, String kind, String remedy) {
+        var health = new Scene(facts).judged();
+        assertThat(health.verdict()).isEqualTo(verdict);
+        assertThat(health.problems()).filteredOn(one -> one.kind().equals(kind)).map(HealthProblem::remedy)
+                .singleElement().asString().contains(remedy);
     }
 }

@@ -33,6 +33,7 @@ import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
+import org.quorate.wire.internal.OrderFacts;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.TypedDecision;
 
@@ -103,7 +104,8 @@ final class Scene {
     private MemberProbes probes(String node) {
         return new MemberProbes(readiness(node), after(node + " fails ").map(Obstacle.Kind::valueOf)
                 .map(kind -> new Obstacle(kind, kind == Obstacle.Kind.SCRIPT || kind == Obstacle.Kind.NETWORK
-                        ? WEB.text() : "", "tried")).toList(), 0);
+                        ? WEB.text() : "", "tried")).toList(), 0,
+                after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")));
     }
 
     /** The kind that rgmanager gives a decision with these words. */
@@ -131,7 +133,17 @@ final class Scene {
                 words[2].equals("-") ? "" : "service:" + words[2])).toList();
         return new ServiceFacts(replicas, pastFailures(), waits, List.of(),
                 after("hands off ").map(Integer::valueOf).toList(),
-                after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList());
+                after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders());
+    }
+
+    private OrderFacts orders() {
+        var old = ServiceName.parse("old");
+        return new OrderFacts(after("paused ").map(path -> new OrderFacts.PausedResource(WEB, path)).toList(),
+                after("ban until ").map(end -> new OrderFacts.Ban(WEB, 2, Long.parseLong(end))).toList(),
+                after("runs by ").map(by -> new OrderFacts.PendingUpdate(WEB, 1, Integer.parseInt(by))).toList(),
+                after("removed ").map(state -> new OrderFacts.Abandoned(old,
+                        ServiceRecord.unwritten(old).ownedBy(1).in(ServiceState.valueOf(state), 1))).toList(),
+                after("reserved by ").map(node -> new OrderFacts.Reserved(WEB, id(node), has("seen off"))).toList());
     }
 
     private String score(int node) {

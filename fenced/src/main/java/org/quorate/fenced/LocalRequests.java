@@ -76,10 +76,10 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
         }
         switch (request) {
             case InternalRequest.FenceTestsQuery() ->
-                    session.replyInternal(id, new InternalReply.FenceTests(checks.testedMillis()));
+                    session.replyInternal(id, checks.tests());
             case InternalRequest.FencingTested(var answers) -> {
                 checks.reported(answers);
-                session.replyInternal(id, new InternalReply.FenceTests(checks.testedMillis()));
+                session.replyInternal(id, checks.tests());
             }
             case InternalRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.replyInternal(id,
                     new InternalReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));

@@ -134,7 +134,7 @@ class DeviceChecksTest {
             checks.begin();
             checks.install(epoch(1, 2));
             assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
-            assertThat(checks.testedMillis()).isBetween(1L, System.currentTimeMillis());
+            assertThat(checks.tests().testedMillis()).isBetween(1L, System.currentTimeMillis());
 
             checks.reported(answers(text.replace("port=\"", "port=\"1"), StatusCheck.State.UNKNOWN));
             assertThat(checks.failed()).as("a draft's settings").isEmpty();

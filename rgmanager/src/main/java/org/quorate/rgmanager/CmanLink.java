@@ -58,7 +58,7 @@ final class CmanLink implements Closeable {
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) -> eventQueue.accept(new ServicesEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced ->
-                    eventQueue.accept(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
+                    eventQueue.accept(ServicesEvent.NodeFenced.of(fenced));
             case CmanEvent.Delivered delivered -> {
                 ServicesEvent.KeepersRecorded.of(delivered).ifPresent(eventQueue);
                 cman.unpackAll(delivered).forEach(message -> eventQueue.accept(

@@ -6,20 +6,13 @@ import static org.quorate.simulation.fault.Administrator.give;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.daemon.Site;
-import org.quorate.simulation.fault.Administrator;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
-import org.quorate.simulation.world.WorldEvent;
 
 /** Nodes are put hands-off, and their daemons restart under the services. All other faults and updates go on. */
 final class HandsOffScenario {
@@ -33,10 +26,7 @@ final class HandsOffScenario {
             </rm>""";
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration ROUND = Duration.ofSeconds(10);
-    private static final ServiceName MAIL = ServiceName.parse("mail");
 
-    /** The nodes on which mail has been frozen since it last started there. */
-    private final Set<NodeId> frozenOn = new TreeSet<>();
     /** Whether cluster.conf has been updated. */
     private boolean edited;
 
@@ -45,8 +35,8 @@ final class HandsOffScenario {
     static Simulation of(long seed) {
         var scenario = new HandsOffScenario();
         return Scenario.checked(seed, " --hands-off", conf(seed, 1)).faults(Faults.all())
-                .with(site -> site.world().watch(scenario::followMail))
                 .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), HandsOffScenario::pause),
+                        new Fault("power cut in a pause", Duration.ofSeconds(90), HandsOffScenario::loseInPause),
                         new Fault("edit", Duration.ofSeconds(40), scene -> scenario.edit(seed, scene))))
                 .eventually(HandsOffScenario::notRunning);
     }
@@ -65,7 +55,7 @@ final class HandsOffScenario {
                 .orElseThrow());
         if (!edited) {
             edited = true;
-            site.world().time().at(scene.end(), () -> restartOutdatedMail(scene));
+            site.world().time().at(scene.end(), () -> endPauses(scene));
         }
     }
 
@@ -93,35 +83,35 @@ final class HandsOffScenario {
             });
         }
         time.after(chance.between(Duration.ZERO, LONGEST_PAUSE.multipliedBy(3)),
-                () -> give(scene, new ServiceOrder.HandsOn(about, false)));
+                () -> resume(scene, about));
         time.at(scene.end(), () -> endPauses(scene));
     }
 
-    private static void endPauses(FaultContext scene) {
-        give(scene, new ServiceOrder.HandsOn(0, false));
-        scene.site().world().time().after(ROUND, () -> endPauses(scene));
-    }
-
-    private void followMail(WorldEvent event) {
-        if (event instanceof WorldEvent.ResourceStarted(var node, var service, _) && service.equals(MAIL.text())) {
-            frozenOn.remove(node);
-        } else if (event instanceof WorldEvent.OwnRecordsChanged(var node, var records)
-                && records.stream().anyMatch(record -> record.name().equals(MAIL) && record.frozen())) {
-            frozenOn.add(node);
-        }
-    }
-
-    /** A service that was frozen during an update keeps its old address until an administrator restarts it. */
-    private void restartOutdatedMail(FaultContext scene) {
-        var site = scene.site();
-        for (var node : site.nodes()) {
-            var id = node.machine().id();
-            if (frozenOn.contains(id) && site.resources().resources(id, MAIL.text())
-                    .contains("ip:10.1.1." + site.present().version())) {
-                node.rgmanager().ifPresent(manager ->
-                        new Administrator(scene, false).order(manager, ServiceRequest.RESTART, MAIL));
+    /** The node is resumed while it is a victim, fenced and still off, or back. */
+    private static void loseInPause(FaultContext scene) {
+        var chance = scene.chance();
+        var time = scene.site().world().time();
+        var node = chance.oneOf(scene.site().nodes());
+        int id = node.machine().id().number();
+        give(scene, new ServiceOrder.HandsOff(id));
+        time.after(chance.between(Duration.ZERO, ROUND), () -> {
+            if (node.isComplete() && time.now().isBefore(scene.end())) {
+                node.machine().powerOff();
+                time.after(chance.between(ROUND, LONGEST_PAUSE.multipliedBy(3)), node.machine()::powerOn);
             }
-        }
-        site.world().time().after(ROUND, () -> restartOutdatedMail(scene));
+            time.after(chance.between(Duration.ZERO, LONGEST_PAUSE.multipliedBy(2)), () -> resume(scene, id));
+        });
+        time.at(scene.end(), () -> endPauses(scene));
+    }
+
+    /** The orders of {@code quorate resume}. */
+    private static void resume(FaultContext scene, int node) {
+        give(scene, new ServiceOrder.ApplyUpdates(node));
+        give(scene, new ServiceOrder.HandsOn(node, false));
+    }
+
+    private static void endPauses(FaultContext scene) {
+        resume(scene, 0);
+        scene.site().world().time().after(ROUND, () -> endPauses(scene));
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -63,7 +64,8 @@ final class OwnReadiness {
         var inspected = round.result(files);
         var found = inspected.orElse(Inspection.NONE);
         var failures = round.result(fenced).map(FenceReply.Failures.class::cast).orElse(FenceReply.Failures.NONE);
-        long tested = round.result(tests).map(reply -> ((InternalReply.FenceTests) reply).testedMillis()).orElse(0L);
+        var tested = round.result(tests).map(InternalReply.FenceTests.class::cast)
+                .orElse(new InternalReply.FenceTests(0, Map.of()));
         var overdue = round.result(rgmanager).map(reply -> ((RgReply.Managers) reply).overdue()).orElse(List.of());
         var watchdog = round.result(cmand).map(InternalReply.Watchdog::problem).filter(why -> !why.isEmpty())
                 .map(why -> Obstacle.ofNode(Obstacle.Kind.WATCHDOG, why));
@@ -76,7 +78,8 @@ final class OwnReadiness {
         var checks = Stream.concat(failures.checks().stream(), found.fencing().stream()).toList();
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
-                Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested);
+                Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
+                tested.untestable());
     }
 
     /** Has this node's fenced test all devices; says why it did not. */

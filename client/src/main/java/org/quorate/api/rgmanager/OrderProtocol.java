@@ -18,7 +18,9 @@ public final class OrderProtocol {
                     .with(FIRST + 4, ServiceOrder.RestartResource.class)
                     .with(FIRST + 5, ServiceOrder.SetManaged.class)
                     .with(FIRST + 6, ServiceOrder.HandsOff.class)
-                    .with(FIRST + 7, ServiceOrder.HandsOn.class),
+                    .with(FIRST + 7, ServiceOrder.HandsOn.class)
+                    .with(FIRST + 8, ServiceOrder.ApplyUpdate.class)
+                    .with(FIRST + 9, ServiceOrder.ApplyUpdates.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

@@ -79,6 +79,23 @@ public interface ServiceOrder {
     record HandsOn(int node, boolean isOff) implements ServiceOrder {}
 
     /**
+     * Applies the updates of cluster.conf that a service has missed while it was frozen. If it is frozen still, that
+     * happens when it is unfrozen, unless cluster.conf changes again before.
+     */
+    record ApplyUpdate(ServiceName service) implements ServiceOrder {
+        public ApplyUpdate {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
+    /**
+     * An {@link ApplyUpdate} for each service of a node, except those that are frozen by an order of their own.
+     *
+     * @param node node id; 0 for all nodes
+     */
+    record ApplyUpdates(int node) implements ServiceOrder {}
+
+    /**
      * Asks once whether the cluster has settled; {@link OrderClient#awaitSettled} repeats that.
      *
      * @param configVersion the oldest version of cluster.conf that a manager may use

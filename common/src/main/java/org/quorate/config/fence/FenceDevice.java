@@ -18,6 +18,9 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     private static final Set<String> CALL_SUSPENDED_OFF = Set.of("fence_amt", "fence_amt_ws", "fence_nutanix_ahv",
             "fence_ovm", "fence_skalar", "fence_vbox", "fence_virsh", "fence_vmware", "fence_vmware_rest",
             "fence_vmware_soap", "fence_vmware_vcloud");
+    /** They cut a node off from its storage or from a network, and leave it running. */
+    private static final Set<String> LEAVE_RUNNING = Set.of("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds",
+            "fence_gnbd", "fence_ifmib", "fence_mcdata", "fence_mpath", "fence_sanbox2", "fence_scsi", "fence_vixel");
 
     public FenceDevice {
         own = List.copyOf(own);
@@ -32,6 +35,12 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     /** Whether the agent is known to report a suspended machine as off. */
     public boolean callsSuspendedOff() {
         return CALL_SUSPENDED_OFF.contains(agentName());
+    }
+
+    /** Whether a node is known to keep running when this has fenced it. */
+    public boolean leavesRunning() {
+        return LEAVE_RUNNING.contains(agentName()) || setting("network_fencing").isPresent()
+                || setting("network-fencing").isPresent();
     }
 
     /** This use without its action: equal for the two elements that switch one outlet off and on. */

@@ -112,7 +112,8 @@ public final class Predictor {
                 .map(step -> step.node().equals(Plan.HERE) ? new Plan.Step(step.action(), step.service(), self) : step);
         try {
             var effect = provided(ServiceModel.class).effect(origin, orders.toList(), Paths.ofSystem());
-            return new Preview(votes, effect.services(), effect.remarks(), "", effect.pauses(), effect.fails());
+            return new Preview(votes, effect.services(), effect.remarks(), effect.unknown(), effect.pauses(),
+                    effect.fails(), effect.postponed());
         } catch (IOException unreadable) {
             return new Preview(votes, List.of(), List.of(), unreadable.getMessage());
         }

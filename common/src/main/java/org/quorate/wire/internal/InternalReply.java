@@ -21,8 +21,8 @@ public sealed interface InternalReply {
     /** Why the configured watchdog cannot be used; empty if it can, or none is configured. */
     record Watchdog(String problem) implements InternalReply {}
 
-    /** When fenced has tested the devices, as {@link MemberProbes#fenceTestedMillis}. */
-    record FenceTests(long testedMillis) implements InternalReply {}
+    /** When fenced has tested the devices, and which it cannot test, as in {@link MemberProbes}. */
+    record FenceTests(long testedMillis, Map<String, String> untestable) implements InternalReply {}
 
     /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
     record Untested(Map<String, String> why) implements InternalReply {}

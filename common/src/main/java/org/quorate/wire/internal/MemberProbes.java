@@ -1,24 +1,28 @@
 package org.quorate.wire.internal;
 
 import java.util.List;
+import java.util.Map;
 import org.quorate.api.ccs.NodeReadiness;
 
 /**
  * All that a member has found out about its own readiness.
  *
  * @param fenceTestedMillis wall-clock time of the oldest of its latest tests of fence devices; 0 if one is untested
+ * @param untestable        the fence devices that those tests had to leave out, by name, each with the reason
  */
-public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis) {
+public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
+        Map<String, String> untestable) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
     public MemberProbes {
         obstacles = List.copyOf(obstacles);
+        untestable = untestable == null ? Map.of() : untestable;
     }
 
     /** A member of which no more is known, because it does not answer. */
     public static MemberProbes only(NodeReadiness readiness) {
-        return new MemberProbes(readiness, List.of(), 0);
+        return new MemberProbes(readiness, List.of(), 0, Map.of());
     }
 
     /** The member's name. */
@@ -28,6 +32,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
 
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
-        return new MemberProbes(other, obstacles, fenceTestedMillis);
+        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable);
     }
 }

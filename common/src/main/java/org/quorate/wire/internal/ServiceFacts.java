@@ -26,10 +26,10 @@ import org.quorate.api.rgmanager.ServiceState;
  * @param handsOff the ids of the nodes that are hands-off
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
-        List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings) {
+        List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders) {
     /** Nothing is known. */
     public static final ServiceFacts NONE =
-            new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), OrderFacts.NONE);
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -40,6 +40,7 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         tied = List.copyOf(tied);
         handsOff = List.copyOf(handsOff);
         findings = List.copyOf(findings);
+        orders = orders == null ? OrderFacts.NONE : orders;
     }
 
     /**

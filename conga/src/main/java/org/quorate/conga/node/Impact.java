@@ -26,7 +26,7 @@ public record Impact(List<String> refusals, List<String> dangers, List<String> n
 
     /** The effect on the services alone, in a cluster that runs by this configuration. */
     static Impact of(Preview preview, ClusterConfig now) {
-        return new Impact(List.of(), List.of(), preview.unknown().isEmpty() ? preview.remarks()
+        return new Impact(List.of(), List.of(), preview.unknown().isEmpty() ? preview.notes()
                 : List.of("The effect on services is unknown: " + preview.unknown()), preview.services().stream()
                 .filter(one -> one.kind() != ServiceChange.Kind.UNTOUCHED || !one.why().isEmpty())
                 .map(one -> new Service(one.service().text(), one.kind().name().toLowerCase(Locale.ROOT),

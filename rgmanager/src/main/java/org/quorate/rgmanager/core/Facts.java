@@ -40,7 +40,7 @@ record Facts(CoreContext context, Replication replication) {
         return new ServiceFacts(replication.replicas(), failures, waits,
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
-                replication.findings());
+                replication.findings(), new StandingOrders(context).facts());
     }
 
     private static Optional<Reason> reason(Target.Wait wait) {

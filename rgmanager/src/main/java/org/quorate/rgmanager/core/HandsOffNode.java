@@ -40,6 +40,7 @@ final class HandsOffNode {
     private final Workers workers;
     private final AttributeWrites writes;
     private final Reservations reservations;
+    private final SwitchedOffNodes switchedOff;
 
     /** The services that run here, and whose locks were released and are not all held again. */
     private final SortedSet<ServiceName> unlocked = new TreeSet<>();
@@ -55,6 +56,11 @@ final class HandsOffNode {
         this.workers = workers;
         this.writes = writes;
         reservations = context.attributes().reservations();
+        switchedOff = new SwitchedOffNodes(context, writes);
+    }
+
+    SwitchedOffNodes switchedOff() {
+        return switchedOff;
     }
 
     private Reservation own() {
@@ -110,6 +116,7 @@ final class HandsOffNode {
         if (!context.agreed() || context.ending()) {
             return;
         }
+        switchedOff.publish();
         unlocked.removeIf(service -> workers.of(service).holdsAllLocks());
         if (context.isHandsOff(context.self())) {
             underWay = reserve();
@@ -117,7 +124,8 @@ final class HandsOffNode {
             underWay = resume();
         }
         if (context.members().steward() == context.self()) {
-            reservations.nodes().stream().filter(this::isVouchedFor).toList().forEach(this::release);
+            reservations.nodes().stream().filter(node -> isVouchedFor(node) || isResumedAfterFencing(node)).toList()
+                    .forEach(this::release);
         }
     }
 
@@ -166,7 +174,7 @@ final class HandsOffNode {
             return Optional.of("to store that it manages its services again");
         }
         var frozen = own().services().stream()
-                .filter(service -> context.record(service).frozen() && !isFrozenByOrder(service)).toList();
+                .filter(service -> context.record(service).frozen() && !context.isFrozenByOrder(service)).toList();
         // A primary stays frozen until its instance has been checked: its score may have ended with the daemons.
         var instances = own().services().stream().filter(context.configuration().replicated()::isInstance).toList();
         var first = instances.stream().filter(frozen::contains).toList();
@@ -183,8 +191,9 @@ final class HandsOffNode {
         return Optional.of("to unfreeze its services");
     }
 
-    private boolean isFrozenByOrder(ServiceName service) {
-        return context.order(OrderNames.frozen(service)).filter(OrderNames.YES::equals).isPresent();
+    /** An incomplete table may lack the order that keeps the node paused. */
+    private boolean isResumedAfterFencing(int node) {
+        return switchedOff.contains(node) && !context.isHandsOff(node) && context.attributes().isComplete();
     }
 
     /** Whether an administrator has said that a node is off, or has removed it from cluster.conf. */
@@ -195,10 +204,10 @@ final class HandsOffNode {
 
     private void release(int node) {
         var left = reservations.of(node).services().stream().map(context::record).filter(record ->
-                record.owner() == node || record.owner() == 0 && record.frozen() && !isFrozenByOrder(record.name()))
-                .toList();
+                record.owner() == node || record.owner() == 0 && record.frozen()
+                        && !context.isFrozenByOrder(record.name())).toList();
         left.forEach(record -> write(record.released().in(STOPPED, context.wallSeconds())
-                .flagged(isFrozenByOrder(record.name()), false)));
+                .flagged(context.isFrozenByOrder(record.name()), false)));
         if (left.isEmpty()) {
             store(node, Reservation.NONE);
         }

@@ -46,6 +46,10 @@ final class OrderCalls {
 
     /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
     void heard(int from, GroupMessage.Ask ask, OrderCall call) {
+        if (call.equals(OrderCall.APPLY_UPDATES)) {
+            applyUpdates(new PeerCalls.Key(from, ask.joining(), ask.id()), ask);
+            return;
+        }
         apply(ask.service(), ask.target(), call);
         var key = new PeerCalls.Key(from, ask.joining(), ask.id());
         if (ask.to() != context.self() || !peerCalls.isNew(key)) {
@@ -55,6 +59,17 @@ final class OrderCalls {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
         } else {
             peerCalls.answer(key, answer(ask, call));
+        }
+    }
+
+    /** The end of a node's pause does not end that of a service which has one of its own. */
+    private void applyUpdates(PeerCalls.Key key, GroupMessage.Ask ask) {
+        boolean here = ask.target() == 0 || ask.target() == context.self();
+        workers.services().stream().filter(service -> PeerCalls.isProbe(ask)
+                        ? here && !context.isFrozenByOrder(service) : service.equals(ask.service()))
+                .forEach(service -> workers.of(service).missedUpdate().order());
+        if (ask.to() == context.self() && peerCalls.isNew(key)) {
+            peerCalls.answer(key, new Answer(ServiceResult.SUCCESS, 0, ""));
         }
     }
 

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
+import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
@@ -52,6 +53,8 @@ final class OrderRequests {
             case ServiceOrder.HandsOff(int node) -> forNode(client, node, Kind.HANDS_OFF);
             case ServiceOrder.HandsOn(int node, boolean isOff) ->
                     forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
+            case ServiceOrder.ApplyUpdate(var service) -> applyUpdate(client, service);
+            case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, OrderCall.APPLY_UPDATES.kind());
             default -> throw new AssertionError(order + " has no number on the wire");
         }
     }
@@ -82,6 +85,17 @@ final class OrderRequests {
                     : context.nameOf(node) + " is a member, so it is not off; start rgmanager there");
         } else {
             peerCalls.order(context.self(), node, new OrderCall(kind, 0), answer -> confirm(client, answer));
+        }
+    }
+
+    private void applyUpdate(long client, ServiceName service) {
+        var handsOff = new RefusalReasons(service, context).handsOff();
+        if (!isDeclared(service)) {
+            refuse(client, ServiceResult.NO_SERVICE, router.unknown(service));
+        } else if (handsOff.isPresent()) {
+            refuse(client, ServiceResult.FROZEN, handsOff.get());
+        } else {
+            peerCalls.order(context.self(), service, 0, OrderCall.APPLY_UPDATES, "", answer -> end(client, answer));
         }
     }
 

@@ -336,7 +336,8 @@ final class RequestRouter {
     void jobEnded(ServiceName service, Job job, Answer answer) {
         switch (job.origin()) {
             case Job.Origin.Self(), Job.Origin.Stray(), Job.Origin.Dependency(), Job.Origin.Change(),
-                    Job.Origin.Instance(), Job.Origin.Reconciler() -> sayUnlessWell(service, job, answer);
+                    Job.Origin.Instance(), Job.Origin.Reconciler(), Job.Origin.Resume() ->
+                    sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
                 int holder = context.record(service).holder();
                 var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());

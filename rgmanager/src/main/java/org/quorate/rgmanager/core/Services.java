@@ -53,6 +53,7 @@ public final class Services {
     private final Replication replication;
     private final Reconciler reconciler;
     private final HandsOffNode handsOff;
+    private final OutdatedServices outdated;
     private final Settling settling;
     private final OrderRequests orderRequests;
     private final OrderCalls orderCalls;
@@ -89,6 +90,7 @@ public final class Services {
         reconfiguration = new Reconfiguration(context, workers, this::configured);
         records = new RecordUpdates(context, workers, orders, events);
         handsOff = new HandsOffNode(context, workers, replication.attributes());
+        outdated = new OutdatedServices(context, workers, replication.attributes());
         part = new ManagerLifecycle(context, workers, handsOff);
         fencing = new StopFailureFencing(context, workers);
         failed = new FailedServiceRecovery(context);
@@ -115,7 +117,10 @@ public final class Services {
         switch (event) {
             case ServicesEvent.Began began -> begin(began);
             case ServicesEvent.EpochInstalled(var epoch) -> install(epoch);
-            case ServicesEvent.NodeFenced(int node, long through) -> records.fenced(node, through);
+            case ServicesEvent.NodeFenced fenced -> {
+                records.fenced(fenced.node(), fenced.through());
+                handsOff.switchedOff().fenced(fenced);
+            }
             case ServicesEvent.Told(long epoch, int from, var message) -> told(epoch, from, message);
             case ServicesEvent.LockGranted(var service, long number) -> workers.of(service).granted(number);
             case ServicesEvent.LockRefused(var service, long number, var why) ->
@@ -187,6 +192,7 @@ public final class Services {
         fencing.look();
         maintenance.look();
         handsOff.look();
+        outdated.look();
         reconciler.look();
         orders.look();
         replication.look();
@@ -242,6 +248,7 @@ public final class Services {
     private void install(Epoch epoch) {
         agreement.install(epoch);
         failed.installed(epoch);
+        handsOff.switchedOff().installed(epoch);
         if (epoch.quorate()) {
             agreement.begin();
             part.joinIfReady();

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
@@ -27,16 +29,21 @@ public final class ChangePreview {
     private final ServiceConfiguration old;
     private final ServiceConfiguration next;
     private final ManagerSnapshot state;
+    private final OldDefinitions kept;
     private final ChangeCauses causes;
+    /** The same from each of the older versions that services run by. */
+    private final Map<Integer, ChangeCauses> olderCauses = new TreeMap<>();
     /** The services that the update may repair. */
     private final List<ServiceName> changed;
     private final KnownFailures failures;
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
+    private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
     private boolean fails;
 
-    private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, ServiceConfiguration next,
-            Map<String, List<String>> lacking) {
+    private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, OldDefinitions kept,
+            ServiceConfiguration next, Map<String, List<String>> lacking) {
+        this.kept = kept;
         this.old = old;
         this.next = next;
         this.state = state.withoutRemoved(old, next);
@@ -54,19 +61,36 @@ public final class ChangePreview {
      */
     public static Preview of(ServiceConfiguration running, ManagerSnapshot state,
             Optional<ServiceConfiguration> draft, List<Plan.Step> orders, Map<String, List<String>> lacking) {
-        var preview = new ChangePreview(running, state, draft.orElse(running), lacking);
+        return of(running, state, OldDefinitions.NONE, draft, orders, lacking);
+    }
+
+    /** The same where services have missed updates. Removed ones that the orders stop come last. */
+    public static Preview of(ServiceConfiguration running, ManagerSnapshot state, OldDefinitions kept,
+            Optional<ServiceConfiguration> draft, List<Plan.Step> orders, Map<String, List<String>> lacking) {
+        for (var unit : state.outdated().entrySet()) {
+            if (!kept.byUnit().containsKey(unit.getKey()) && orders.stream().anyMatch(order ->
+                    order.action() == Plan.Action.APPLY_UPDATE
+                            && List.of("", unit.getKey().text()).contains(order.service()))) {
+                return Preview.unknown(unit.getKey() + " runs by version " + unit.getValue()
+                        + " of cluster.conf, which this node's history lacks");
+            }
+        }
+        var off = running.nodes().keySet().stream()
+                .filter(node -> orders.contains(new Plan.Step(Plan.Action.RELEASE, "", running.nameOf(node)))).toList();
+        var preview = new ChangePreview(running, state.withOff(off), kept, draft.orElse(running), lacking);
         draft.ifPresent(_ -> preview.remarkOnDraft());
         var runs = IntStream.range(0, Timing.variations(running.services().size(), state.managers().size()))
                 .mapToObj(variation -> preview.rehearse(variation, draft.isPresent(), orders)).toList();
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
-        return new Preview(List.of(), all.stream().map(service -> worst(service, runs)).toList(),
-                List.copyOf(preview.remarks), "", List.copyOf(preview.pauses), preview.fails);
+        return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
+                runs.getFirst().ofAbandoned(preview.state)).toList(), List.copyOf(preview.remarks), "",
+                List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed));
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
     public static List<ServiceChange> ifAllRan(ServiceConfiguration old, ServiceConfiguration now) {
-        var cluster = new Rehearsal(old, ManagerSnapshot.NONE, 0);
+        var cluster = new Rehearsal(old, ManagerSnapshot.NONE, OldDefinitions.NONE, 0);
         cluster.join(old.nodes().isEmpty() ? List.of(1) : old.nodes().keySet());
         Position.allIn(cluster).forEach((service, position) -> {
             if (position.isDisabled()) {
@@ -83,7 +107,7 @@ public final class ChangePreview {
     }
 
     private RehearsedChanges rehearse(int variation, boolean updates, List<Plan.Step> orders) {
-        var cluster = new Rehearsal(old, state, variation);
+        var cluster = new Rehearsal(old, state, kept, variation);
         var before = Position.allIn(cluster);
         changed.forEach(cluster.agents()::mend);
         orders.stream().filter(order -> order.action().clearsFailures())
@@ -91,16 +115,26 @@ public final class ChangePreview {
         failures.plantIn(cluster);
         if (updates) {
             cluster.update(next);
+            postponed.addAll(new PostponedChanges(old, kept, cluster).all());
         }
         if (!orders.isEmpty()) {
             var earlier = Pauses.in(cluster);
             orders.forEach(order -> give(order, cluster));
+            cluster.rollOutdated();
             pauses.addAll(Pauses.in(cluster).since(earlier));
         }
         if (!cluster.scripts().isEmpty()) {
             remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
         }
-        return new RehearsedChanges(old, causes, failures, before, cluster);
+        return new RehearsedChanges(old, this::causesOf, failures, before, cluster);
+    }
+
+    /** A service is compared by the definition that it, or one of its instances, runs by. */
+    private ChangeCauses causesOf(ServiceName service) {
+        return kept.byUnit().entrySet().stream().filter(one -> old.replicated().serviceOf(one.getKey()).equals(service))
+                .map(Map.Entry::getValue).findFirst()
+                .map(by -> olderCauses.computeIfAbsent(by.version(), _ -> ChangeCauses.between(by, next)))
+                .orElse(causes);
     }
 
     private void give(Plan.Step order, Rehearsal cluster) {
@@ -110,7 +144,7 @@ public final class ChangePreview {
             remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "
                     + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
         }
-        if (order.action() == Plan.Action.HANDS_OFF || order.action() == Plan.Action.HANDS_ON) {
+        if (List.of(Plan.Action.HANDS_OFF, Plan.Action.HANDS_ON, Plan.Action.RELEASE).contains(order.action())) {
             cluster.recordKeepers();
         }
         // The order itself succeeds even if the daemons could not stop under the services.

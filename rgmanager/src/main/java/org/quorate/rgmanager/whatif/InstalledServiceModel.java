@@ -2,8 +2,13 @@ package org.quorate.rgmanager.whatif;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.agents.OcfFolder;
+import org.quorate.api.ccs.CcsClient;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
@@ -16,6 +21,7 @@ import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.Cbor;
+import org.quorate.wire.RefusedException;
 
 /** Predictions by the metadata of this machine's agents. */
 public final class InstalledServiceModel implements ServiceModel {
@@ -24,16 +30,20 @@ public final class InstalledServiceModel implements ServiceModel {
 
     @Override
     public Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException {
-        var rules = rules(origin, paths);
-        return new ServiceForecast(ServiceConfiguration.read(origin.config(), rules), state(origin),
+        var state = state(origin);
+        var history = history(state, paths);
+        var rules = rules(origin, history, paths);
+        return new ServiceForecast(ServiceConfiguration.read(origin.config(), rules), state, old(state, history, rules),
                 origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), origin.lacking())::after;
     }
 
     @Override
     public Preview effect(Origin origin, List<Plan.Step> orders, Paths paths)
             throws IOException, InterruptedException {
-        var rules = rules(origin, paths);
-        return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state(origin),
+        var state = state(origin);
+        var history = history(state, paths);
+        var rules = rules(origin, history, paths);
+        return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state, old(state, history, rules),
                 origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), orders, origin.lacking());
     }
 
@@ -42,7 +52,26 @@ public final class InstalledServiceModel implements ServiceModel {
                 : Cbor.read(origin.snapshot().get().state(), ManagerSnapshot.class);
     }
 
-    private static ResourceRules rules(Origin origin, Paths paths) throws IOException, InterruptedException {
+    private static OldDefinitions old(ManagerSnapshot state, List<ClusterConfig> history, ResourceRules rules) {
+        return OldDefinitions.of(state, history.stream().map(old -> ServiceConfiguration.read(old, rules)).toList());
+    }
+
+    /** The older versions of cluster.conf that services run by. */
+    private static List<ClusterConfig> history(ManagerSnapshot state, Paths paths) {
+        return state.outdated().values().stream().distinct().flatMap(version -> read(version, paths).stream()).toList();
+    }
+
+    /** Only root gets a version, and only while this node's history has it. */
+    private static Optional<ClusterConfig> read(int version, Paths paths) {
+        try (var ccsd = CcsClient.connect(paths, "what-if")) {
+            return ClusterConfig.read(ccsd.version(Integer.toString(version)).document()).toStart().config();
+        } catch (IOException | RefusedException unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    private static ResourceRules rules(Origin origin, List<ClusterConfig> history, Paths paths)
+            throws IOException, InterruptedException {
         var cache = MetaDataCache.of(paths);
         ResourceRules.Reader reader;
         try {
@@ -51,7 +80,8 @@ public final class InstalledServiceModel implements ServiceModel {
             throw new IOException(AgentFolder.unreadable(paths.agentFolder(), unreadable), unreadable);
         }
         new OcfAgents(OcfFolder.of(paths), cache, _ -> { })
-                .read(reader, origin.config().root(), origin.draft().orElse(origin.config()).root());
+                .read(reader, Stream.of(Stream.of(origin.config()), origin.draft().stream(), history.stream())
+                        .flatMap(some -> some).map(ClusterConfig::root).toArray(Element[]::new));
         return reader.rules();
     }
 }

@@ -49,6 +49,7 @@ final class Rehearsal {
     private final SortedSet<String> scripts = new TreeSet<>();
     private final Timing timing;
     private final StartingState start;
+    private final OldDefinitions kept;
     private final List<Integer> handsOff;
     private final StandInMembership membership;
     private final StandInLocks locks;
@@ -75,7 +76,8 @@ final class Rehearsal {
     /** A service or instance has begun to stop, or has started. */
     record Transition(ServiceName unit, boolean stops) {}
 
-    Rehearsal(ServiceConfiguration configuration, ManagerSnapshot state, int variation) {
+    Rehearsal(ServiceConfiguration configuration, ManagerSnapshot state, OldDefinitions kept, int variation) {
+        this.kept = kept;
         this.configuration = configuration;
         timing = new Timing(variation);
         handsOff = state.attributes().stream().filter(one -> one.value().equals(OrderNames.YES))
@@ -96,6 +98,8 @@ final class Rehearsal {
         seed = own -> start.instead(own, membership.managers(), configuration);
         installEpoch();
         seed = UnaryOperator.identity();
+        state.managers().forEach(node -> handsOff.stream().filter(other -> start.sawOff(node, other))
+                .forEach(other -> tell(node, new ServicesEvent.NodeFenced(other, 0, true))));
         settle();
         agents.forgetCalls();
         transitions.clear();
@@ -103,14 +107,15 @@ final class Rehearsal {
 
     private void hold(ServiceRecord record) {
         locks.hold(record.name(), record.holder());
-        configuration.parts(record.name()).stream().filter(part -> !configuration.isShared(part))
+        var by = kept.of(record.name(), configuration);
+        kept.heldBy(record.name(), configuration).filter(part -> !by.isShared(part))
                 .forEach(part -> locks.hold(part, record.holder()));
-        configuration.root(record.name()).ifPresent(root -> agents.adopt(record.holder(), root));
+        by.root(record.name()).ifPresent(root -> agents.adopt(record.holder(), root));
     }
 
     private void boot(int node) {
         cores.put(node, new Services(node, configuration.again(), time.now(), 1).reportingWhole());
-        tell(node, start.began(node, configuration));
+        tell(node, start.began(node, configuration, kept));
         // A core asks to join only once it has seen a quorate epoch.
         tell(node, new ServicesEvent.EpochInstalled(StandInMembership.beforeJoining(node, configuration)));
     }
@@ -171,6 +176,12 @@ final class Rehearsal {
         return whyStopped;
     }
 
+    /** Lets the rolling restarts go on that a pause has held up. */
+    void rollOutdated() {
+        kept.byUnit().keySet().stream().filter(configuration.replicated()::isInstance)
+                .map(configuration.replicated()::serviceOf).distinct().forEach(this::roll);
+    }
+
     /** A rolling restart waits for a routine check of each instance, and those are not rehearsed otherwise. */
     private void roll(ServiceName service) {
         for (int round = 0; round < cores.size(); round++) {
@@ -227,7 +238,7 @@ final class Rehearsal {
             time.runUntil(time.now().plus(timing.fencing()));
             membership.remove(node);
             installEpoch();
-            tellAll(new ServicesEvent.NodeFenced(node, Long.MAX_VALUE));
+            tellAll(new ServicesEvent.NodeFenced(node, Long.MAX_VALUE, false));
             locks.dropAll(node);
             locks.thaw();
         }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ResourceChange;
@@ -23,6 +24,7 @@ import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.whatif.StandInAgents.Call;
 import org.quorate.whatif.Remark;
 
@@ -32,7 +34,7 @@ final class RehearsedChanges {
 
     private final ServiceConfiguration old;
     private final ServiceConfiguration now;
-    private final ChangeCauses causes;
+    private final Function<ServiceName, ChangeCauses> causes;
     private final KnownFailures failures;
     private final SortedMap<ServiceName, Position> before;
     private final SortedMap<ServiceName, Position> after;
@@ -42,7 +44,7 @@ final class RehearsedChanges {
     private final Map<ServiceName, List<Rehearsal.Transition>> transitions;
     private final Set<ServiceName> frozen;
 
-    RehearsedChanges(ServiceConfiguration old, ChangeCauses causes, KnownFailures failures,
+    RehearsedChanges(ServiceConfiguration old, Function<ServiceName, ChangeCauses> causes, KnownFailures failures,
             SortedMap<ServiceName, Position> before, Rehearsal ended) {
         this.old = old;
         this.causes = causes;
@@ -91,6 +93,16 @@ final class RehearsedChanges {
         return running(service, resources);
     }
 
+    /** The stops of what an earlier update has removed and left running. */
+    Stream<ServiceChange> ofAbandoned(ManagerSnapshot earlier) {
+        return earlier.records().stream().map(VersionedRecord::record).filter(record -> record.holder() != 0
+                        && !old.has(record.name()) && !now.has(record.name())
+                        && transitions.getOrDefault(record.name(), List.of()).stream()
+                                .anyMatch(Rehearsal.Transition::stops))
+                .map(record -> new ServiceChange(record.name(), Kind.REMOVED, record.holder(),
+                        "cluster.conf does not have it any more", List.of()));
+    }
+
     private static String on(List<String> nodes) {
         return nodes.isEmpty() ? "" : " on " + String.join(" or ", nodes);
     }
@@ -102,7 +114,7 @@ final class RehearsedChanges {
     private ServiceChange idle(ServiceName service) {
         boolean edited = policy(service).isPresent() || Stream.of(service,
                 ReplicatedServices.instance(service, now.nodes().isEmpty() ? 0 : now.nodes().firstKey()))
-                .flatMap(unit -> now.root(unit).stream()).anyMatch(causes::touch);
+                .flatMap(unit -> now.root(unit).stream()).anyMatch(causes.apply(service)::touch);
         return new ServiceChange(service, Kind.UNTOUCHED, 0,
                 edited ? "its next start uses the new definition; " + whyDown(service) : "", List.of());
     }
@@ -165,11 +177,12 @@ final class RehearsedChanges {
         var instances = InstanceChange.of(old, now, service);
         if (instances != InstanceChange.ROLL) {
             return instances == InstanceChange.REPLACE ? "its instances change, on all nodes"
-                    : causes.whyStopped(service.text());
+                    : causes.apply(service).whyStopped(service.text());
         }
         // A changed resource stops after those below it.
         String why = callsOf(service).reversed().stream().filter(call -> call.deed() == Deed.STOP)
-                .map(call -> causes.whyStopped(call.path())).filter(words -> !words.isEmpty()).findFirst().orElse("");
+                .map(call -> causes.apply(service).whyStopped(call.path())).filter(words -> !words.isEmpty())
+                .findFirst().orElse("");
         var was = before.get(service);
         return joined(why, roll(service) + (was.owner().isEmpty() || was.instances().size() == 1 ? ""
                 : ", that on " + was.owner() + " after a switchover"));
@@ -213,10 +226,11 @@ final class RehearsedChanges {
                 (call.deed() == Deed.STOP ? stops : others).putIfAbsent(path, call);
             }
         }
+        var why = causes.apply(service);
         stops.forEach((path, call) -> all.add(new ResourceChange(path,
-                others.remove(path) == null ? Deed.STOP : Deed.RESTART, Optional.of(causes.whyStopped(call.path()))
-                        .filter(why -> !why.isEmpty()).orElse("it is part of what stops"))));
-        others.forEach((path, call) -> all.add(new ResourceChange(path, call.deed(), causes.whyStarted(call.path()))));
+                others.remove(path) == null ? Deed.STOP : Deed.RESTART, Optional.of(why.whyStopped(call.path()))
+                        .filter(words -> !words.isEmpty()).orElse("it is part of what stops"))));
+        others.forEach((path, call) -> all.add(new ResourceChange(path, call.deed(), why.whyStarted(call.path()))));
         return all;
     }
 }

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.change.ChangeCauses;
@@ -28,6 +29,7 @@ public final class ServiceForecast {
 
     private final ServiceConfiguration configuration;
     private final ManagerSnapshot state;
+    private final OldDefinitions kept;
     private final SortedMap<ServiceName, Position> before;
     private final SortedSet<String> earlierScripts;
     private final KnownFailures failures;
@@ -44,7 +46,13 @@ public final class ServiceForecast {
      */
     public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, Optional<ServiceConfiguration> draft,
             Map<String, List<String>> lacking) {
-        var cluster = new Rehearsal(running, now.withoutRemoved(running, draft.orElse(running)), 0);
+        this(running, now, OldDefinitions.NONE, draft, lacking);
+    }
+
+    /** The same where services have missed updates. */
+    public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, OldDefinitions old,
+            Optional<ServiceConfiguration> draft, Map<String, List<String>> lacking) {
+        var cluster = new Rehearsal(running, now.withoutRemoved(running, draft.orElse(running)), old, 0);
         if (now.managers().isEmpty()) {
             cluster.join(running.nodes().keySet());
         }
@@ -62,6 +70,7 @@ public final class ServiceForecast {
                 && present.get(service).runs() ? present.get(service) : then);
         configuration = cluster.configuration();
         state = cluster.snapshot().withoutRemoved(configuration);
+        kept = OldDefinitions.of(state, Stream.concat(Stream.of(running), old.byUnit().values().stream()).toList());
         earlierScripts = cluster.scripts();
     }
 
@@ -89,7 +98,7 @@ public final class ServiceForecast {
     private End rehearse(ServiceModel.Loss loss, int variation) {
         var lost = ids(loss.nodes());
         var fenced = lost.stream().filter(node -> !loss.unfenced().contains(configuration.nameOf(node))).toList();
-        var cluster = new Rehearsal(configuration, state, variation);
+        var cluster = new Rehearsal(configuration, state, kept, variation);
         failures.plantIn(cluster);
         if (loss.clean()) {
             leave(loss, cluster);
@@ -113,7 +122,7 @@ public final class ServiceForecast {
         if (state.attributes().stream().noneMatch(Reservations::isOne)) {
             return Collections.emptySortedMap();
         }
-        var cluster = new Rehearsal(configuration, state, 0);
+        var cluster = new Rehearsal(configuration, state, kept, 0);
         if (loss.clean()) {
             leave(loss, cluster);
         }

@@ -7,7 +7,6 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,14 +57,14 @@ record StartingState(ManagerSnapshot state, List<VersionedRecord> records) {
         };
     }
 
-    ServicesEvent.Began began(int node, ServiceConfiguration configuration) {
+    ServicesEvent.Began began(int node, ServiceConfiguration configuration, OldDefinitions old) {
         var own = records().stream().filter(one -> one.record().owner() == node && one.record().is(STARTED)
-                && configuration.has(one.record().name())).toList();
+                && old.of(one.record().name(), configuration).has(one.record().name())).toList();
         var services = own.stream().map(one -> one.record().name()).toList();
         var parts = new TreeMap<Part, Boolean>();
-        services.forEach(service -> configuration.parts(service)
-                .forEach(part -> parts.put(part, configuration.isShared(part))));
-        return new ServicesEvent.Began(own, Map.of(), services, List.of(), parts, false);
+        services.forEach(service -> old.heldBy(service, configuration)
+                .forEach(part -> parts.put(part, old.of(service, configuration).isShared(part))));
+        return new ServicesEvent.Began(own, old.copiesFor(services), services, List.of(), parts, false);
     }
 
     /** The report of a manager that has long been among these. */
@@ -79,6 +78,12 @@ record StartingState(ManagerSnapshot state, List<VersionedRecord> records) {
                 first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
                 new AttributeReport(true, state.complete(), stored, Stamp.NONE, values.get(false),
                         first.attributes().keepers(), state.complete(), 0, List.of()));
+    }
+
+    /** Whether a manager has seen another node switched off. */
+    boolean sawOff(int node, int other) {
+        return state.attributes().stream()
+                .anyMatch(one -> one.node() == node && one.name().equals(AttributeNames.sawOff(other)));
     }
 
     /** Whether a check passes on a node; empty if it has no result. */

@@ -193,7 +193,7 @@ class HandsOffTest {
         stopDaemons(1);
 
         give(new HandsOn(1, false), WARNING);
-        assertThat(cluster.why("web").waitsFor()).contains("--hands-on --stopped -m n1");
+        assertThat(cluster.why("web").waitsFor()).contains("quorate resume n1 --off");
         assertNothingWasDisturbed();
 
         world.node(1).running.clear();

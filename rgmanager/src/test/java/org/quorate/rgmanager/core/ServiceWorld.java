@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.whatif.ChangePreview;
+import org.quorate.rgmanager.whatif.OldDefinitions;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.wire.Cbor;
@@ -103,8 +104,9 @@ final class ServiceWorld {
 
     Preview preview(Optional<ServiceConfiguration> next, List<Plan.Step> orders,
             Map<String, List<String>> lacking) {
-        return ChangePreview.of(world.configuration(), snapshotIn(ask(new RgRequest.SnapshotQuery())), next, orders,
-                lacking);
+        var state = snapshotIn(ask(new RgRequest.SnapshotQuery()));
+        var history = state.outdated().values().stream().map(world::configuration).toList();
+        return ChangePreview.of(world.configuration(), state, OldDefinitions.of(state, history), next, orders, lacking);
     }
 
     static ManagerSnapshot snapshotIn(RgReply reply) {

@@ -114,7 +114,7 @@ final class SimulatedMembership {
     void settle(Node node) {
         long through = epochs;
         world.locks.giveAwayWhatIsHeldBy(node);
-        var fenced = new ServicesEvent.NodeFenced(node.id, through);
+        var fenced = new ServicesEvent.NodeFenced(node.id, through, !node.up);
         if (world.fencingMakesAnEpoch) {
             long number = ++epochs;
             members().forEach(member -> installSoon(member, number, quorate(), List.of(fenced)));

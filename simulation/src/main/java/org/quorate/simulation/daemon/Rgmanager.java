@@ -223,7 +223,7 @@ public final class Rgmanager {
             case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(ManagerMembers.GROUP) ->
                     on(new ServicesEvent.Told(epoch, from.number(), (GroupMessage) node.site().unpack(payload)));
             case CmanEvent.NodeFenced fenced ->
-                    on(new ServicesEvent.NodeFenced(fenced.node().number(), fenced.through()));
+                    on(ServicesEvent.NodeFenced.of(fenced));
             case CmanEvent.ShutdownAsked(var attempt, _) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, false));
             case CmanEvent.Delivered other -> ServicesEvent.KeepersRecorded.of(other).ifPresent(this::on);
             case CmanEvent.ConfigurationActive _ -> { }

@@ -3,6 +3,7 @@ package org.quorate.tools.ccs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.NodeConfig;
 import org.quorate.system.Paths;
@@ -61,9 +62,10 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
         return EffectText.of(preview, this::nameOf);
     }
 
-    /** The lines about the services that are interrupted. */
+    /** The lines about the services that are interrupted, or whose change has to wait. */
     List<String> warnings() {
-        return EffectText.warnings(preview.services().stream(), this::nameOf);
+        return Stream.concat(EffectText.warnings(preview.services().stream(), this::nameOf).stream(),
+                preview.postponed().stream().map(one -> "Note: " + one.line()).distinct()).toList();
     }
 
     private String nameOf(int id) {

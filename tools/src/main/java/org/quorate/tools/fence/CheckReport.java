@@ -26,6 +26,8 @@ public final class CheckReport {
     private final List<String> lines = new ArrayList<>();
     /** Node and method of each that does not work. */
     private final List<String> failed = new ArrayList<>();
+    /** How many of those have no other fault than an agent that cannot be asked. */
+    private int untestable;
 
     /**
      * Says nothing yet.
@@ -57,7 +59,9 @@ public final class CheckReport {
 
     /** The result in one line. */
     public String summary() {
-        return failed.isEmpty() ? "all fence devices work" : "fencing would not work: " + String.join("; ", failed);
+        return failed.isEmpty() ? "all fence devices work"
+                : (untestable == failed.size() ? "fencing cannot be tested: " : "fencing would not work: ")
+                        + String.join("; ", failed);
     }
 
     /**
@@ -119,6 +123,9 @@ public final class CheckReport {
         }
         say("Testing " + method + ": FAILED: " + String.join("; ", why));
         failed.add(method + ": " + String.join("; ", why));
+        if (answers.stream().filter(answer -> answer.state() == State.UNASKED).count() == why.size()) {
+            untestable++;
+        }
         if (detailed) {
             answers.stream().filter(answer -> answer.state() != State.ON).forEach(answer -> say("  device "
                     + answer.device().name() + ": " + answer.device().own() + " " + answer.device().shared()));

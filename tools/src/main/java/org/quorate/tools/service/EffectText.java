@@ -27,7 +27,7 @@ public final class EffectText {
         }
         var lines = new ArrayList<>(List.of("Services:"));
         preview.services().forEach(change -> change.lines(nodeName).forEach(line -> lines.add(INDENT + line)));
-        preview.remarks().forEach(remark -> lines.add(INDENT + "note: " + remark));
+        preview.notes().forEach(remark -> lines.add(INDENT + "note: " + remark));
         String interrupted = names(preview, ServiceChange::interrupts);
         lines.add(interrupted.isEmpty() ? "No running service is interrupted." : "Interrupted: " + interrupted);
         Optional.of(names(preview, Preview::strands)).filter(names -> !names.isEmpty())

@@ -8,6 +8,12 @@ package org.quorate.rgmanager.core.agreement;
  * @param number   as the kind says
  */
 public record OrderCall(Kind kind, String resource, long number) {
+    /**
+     * Owners apply the updates that the service of the question has missed, or else those of its node. It travels as
+     * the restart of no resource that the sender asks of itself, because release 0.4.0 can read that, and ignores it.
+     */
+    public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.RESTART, 0);
+
     /** What is ordered. */
     public enum Kind {
         /** The number is the end in seconds since 1970; 0 for none. */

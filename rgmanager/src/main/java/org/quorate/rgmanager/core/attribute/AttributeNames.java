@@ -1,10 +1,12 @@
 package org.quorate.rgmanager.core.attribute;
 
+import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 
 /** The attributes that mean something to rgmanager. */
 public final class AttributeNames {
     private static final String OWN = "#";
+    private static final String RUNS_BY = OWN + "runs-by-";
 
     private AttributeNames() {}
 
@@ -31,6 +33,22 @@ public final class AttributeNames {
     /** The version of cluster.conf that the node's instances have been compared with. */
     public static String version() {
         return OWN + "version";
+    }
+
+    /** The version of cluster.conf by which the node runs a unit that has missed an update. */
+    public static String runsBy(ServiceName unit) {
+        return RUNS_BY + unit;
+    }
+
+    /** The unit that an attribute of {@link #runsBy} is about. */
+    public static Optional<ServiceName> outdatedUnit(String name) {
+        return name.startsWith(RUNS_BY) ? Optional.of(new ServiceName(name.substring(RUNS_BY.length())))
+                : Optional.empty();
+    }
+
+    /** Set while the node knows that fencing has switched off another one, which has reserved services. */
+    public static String sawOff(int other) {
+        return OWN + "saw-off-" + other;
     }
 
     /** How far the node's instance is in a rolling restart; absent if that does not wait for it. */

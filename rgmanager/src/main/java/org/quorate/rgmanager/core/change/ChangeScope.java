@@ -31,7 +31,8 @@ public record ChangeScope(SortedSet<ServiceName> changed, SortedSet<ServiceName>
         return new ChangeScope(changed, held);
     }
 
-    private static boolean isSame(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
+    /** Whether both configurations have a service, and make it of the same resources. */
+    public static boolean isSame(ServiceConfiguration old, ServiceConfiguration now, ServiceName service) {
         return old.has(service) && now.has(service) && InstanceChange.of(old, now, service) != InstanceChange.REPLACE
                 && isSame(old.root(service).orElseThrow(), now.root(service).orElseThrow());
     }

@@ -46,12 +46,15 @@ public final class Delta {
 
     private final ResourceTree next;
     private final BiFunction<Resource, Resource, Comparison> compare;
+    /** Whether the marks of the resources are this delta's. Otherwise they are left over from other updates. */
+    private final boolean marksResources;
     /** Tree nodes that both configurations share; fixed once the trees are marked. */
     private final List<Pair> common = new ArrayList<>();
     /** The old node of each pair in {@link #common}. */
     private final Set<TreeNode> staying = new LinkedHashSet<>();
 
-    private Delta(ResourceTree next, BiFunction<Resource, Resource, Comparison> compare) {
+    private Delta(ResourceTree next, BiFunction<Resource, Resource, Comparison> compare, boolean marksResources) {
+        this.marksResources = marksResources;
         this.next = next;
         this.compare = compare;
     }
@@ -68,9 +71,18 @@ public final class Delta {
 
     private static Delta mark(ResourceConfiguration old, ResourceConfiguration now,
             BiFunction<Resource, Resource, Comparison> compare) {
-        Delta delta = new Delta(now.tree(), compare);
+        Delta delta = new Delta(now.tree(), compare, true);
         delta.markResources(old.resources(), now.resources());
         delta.markTrees(old.tree().roots(), now.tree().roots());
+        return delta;
+    }
+
+    /** Marks two trees of one service, and nothing that other services use. Earlier marks of both are removed. */
+    public static Delta markService(TreeNode old, TreeNode now, ResourceTree next) {
+        old.unmark();
+        now.unmark();
+        Delta delta = new Delta(next, Comparison::of, false);
+        delta.markTrees(List.of(old), List.of(now));
         return delta;
     }
 
@@ -105,7 +117,7 @@ public final class Delta {
                 Collectors.toList()));
         for (TreeNode before : old) {
             boolean stays = false;
-            if (before.role() == Role.PROMOTION || !before.resource().isMarked(Mark.NEEDSTOP)) {
+            if (before.role() == Role.PROMOTION || !marksResources || !before.resource().isMarked(Mark.NEEDSTOP)) {
                 for (TreeNode after : candidates.getOrDefault(fixedName(before), List.of())) {
                     stays |= meet(before, after, found);
                 }
@@ -129,7 +141,7 @@ public final class Delta {
         // A promotion is operated as its instance is, so a change of the resource reaches it with that.
         boolean promotions = before.role() == Role.PROMOTION && after.role() == Role.PROMOTION;
         Comparison comparison = promotions ? Comparison.EQUAL : compare.apply(before.resource(), after.resource());
-        boolean fresh = !promotions && after.resource().isMarked(Mark.NEEDSTART)
+        boolean fresh = marksResources && !promotions && after.resource().isMarked(Mark.NEEDSTART)
                 && !after.resource().isMarked(Mark.RECONFIG);
         if (fresh || comparison == Comparison.OTHER_TYPE || comparison == Comparison.DIFFERENT) {
             return false;

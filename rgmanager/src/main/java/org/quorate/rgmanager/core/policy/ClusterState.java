@@ -103,6 +103,11 @@ public interface ClusterState {
         return node != 0 && order(OrderNames.handsOff(node)).filter(OrderNames.YES::equals).isPresent();
     }
 
+    /** Whether an administrator has frozen the service itself. */
+    default boolean isFrozenByOrder(ServiceName service) {
+        return order(OrderNames.frozen(service)).filter(OrderNames.YES::equals).isPresent();
+    }
+
     /** The node for whose sake a service is frozen: its hands-off owner, or the node that has reserved it. */
     default Optional<Integer> handsOffFor(ServiceName service) {
         return Optional.of(record(service).owner()).filter(this::isHandsOff);

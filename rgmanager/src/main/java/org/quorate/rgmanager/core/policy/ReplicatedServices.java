@@ -61,6 +61,11 @@ public final class ReplicatedServices {
         return new ServiceName(ServiceSettings.instanceName(service.text(), node));
     }
 
+    /** The reverse of {@link #instance}, for a unit that no configuration describes any more. */
+    public static ServiceName withoutNode(ServiceName unit, int node) {
+        return new ServiceName(unit.text().replaceFirst("@" + node + "$", ""));
+    }
+
     public List<ServiceName> all() {
         return Collections.unmodifiableList(all);
     }

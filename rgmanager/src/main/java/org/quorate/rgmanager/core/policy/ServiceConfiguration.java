@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
@@ -318,6 +319,12 @@ public final class ServiceConfiguration {
     public boolean hasFenceDevice(int node) {
         return cluster.node(node).stream().flatMap(one -> one.methods().stream())
                 .anyMatch(method -> !method.devices().isEmpty());
+    }
+
+    /** Whether every way to fence a node ends all that runs on it. One that needs unfencing is only cut off. */
+    public boolean isFencedByPower(int node) {
+        return cluster.node(node).filter(one -> one.unfence().isEmpty() && one.methods().stream()
+                .flatMap(method -> method.devices().stream()).noneMatch(FenceDevice::leavesRunning)).isPresent();
     }
 
     /** Nodes that are to run no services for the time being. */

@@ -27,7 +27,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         return cluster.handsOffFor(service).map(node -> service + " is frozen, since " + cluster.nameOf(node)
                 + (cluster.isHandsOff(node) ? " is hands-off; clusvcadm --hands-on -m " + cluster.nameOf(node)
                         + " ends that" : " was hands-off and has not taken it back; start the cluster there, or make"
-                        + " sure that it is off and run clusvcadm --hands-on --stopped -m " + cluster.nameOf(node)));
+                        + " sure that it is off and run quorate resume " + cluster.nameOf(node) + " --off"));
     }
 
     String failed(ServiceRecord record) {

@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
 import org.quorate.rgmanager.core.central.MasterView;
 import org.quorate.rgmanager.core.part.Part;
@@ -210,6 +211,11 @@ public final class CoreContext implements MasterView {
     @Override
     public SortedMap<String, Long> usedCapacity(int node) {
         return usedCapacities.computeIfAbsent(node, MasterView.super::usedCapacity);
+    }
+
+    /** Whether the steward, which would release the services of a hands-off node, has seen it switched off. */
+    public boolean isSwitchedOff(int node) {
+        return !members.isMember(node) && attribute(members.steward(), AttributeNames.sawOff(node)).isPresent();
     }
 
     public LocalUnits units() {

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -19,7 +22,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
  * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent.
  *
  * @param managers the node ids of the managers, in the order in which they would become coordinator
- * @param silent   the members without one
+ * @param silent   the members without one, and the absent hands-off nodes that may still run
  * @param complete whether no absent node can have newer attributes
  */
 public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List<Integer> victims, boolean locked,
@@ -32,7 +35,8 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
     public static ManagerSnapshot of(CoreContext context) {
         var joinings = context.members().managers();
         return new ManagerSnapshot(joinings.keySet().stream().sorted(Comparator.comparing(joinings::get)).toList(),
-                context.silent(), context.victims(), context.records().locked(), context.records().all(),
+                context.silent().stream().filter(node -> !context.isSwitchedOff(node)).toList(), context.victims(),
+                context.records().locked(), context.records().all(),
                 attributesOf(context), context.attributes().isComplete());
     }
 
@@ -42,6 +46,21 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 .filter(one -> one.record().holder() != 0 || Stream.of(configurations)
                         .anyMatch(configuration -> configuration.has(one.record().name()))).toList(),
                 attributes, complete);
+    }
+
+    /** The same if these absent nodes are off. */
+    public ManagerSnapshot withOff(List<Integer> nodes) {
+        return new ManagerSnapshot(managers, silent.stream().filter(node -> !nodes.contains(node)).toList(), victims,
+                locked, records, attributes, complete);
+    }
+
+    /** The services and instances that run by an older cluster.conf, each with its version. */
+    public SortedMap<ServiceName, Integer> outdated() {
+        var all = new TreeMap<ServiceName, Integer>();
+        attributes.forEach(one -> AttributeNames.outdatedUnit(one.name()).filter(unit -> records.stream()
+                        .anyMatch(held -> held.record().name().equals(unit) && held.record().owner() == one.node()))
+                .ifPresent(unit -> all.put(unit, Integer.valueOf(one.value()))));
+        return all;
     }
 
     /** The scores, rgmanager's own stored values, and 1 or 0 for each other attribute that bears on placement. */
@@ -64,6 +83,7 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 // The nodes of a prediction have other starts, and only the orders in force are kept.
                 continue;
             } else if (scores.contains(one.name()) && Promotion.isScore(one.value())
+                    || AttributeNames.outdatedUnit(one.name()).isPresent()
                     || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
             } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {

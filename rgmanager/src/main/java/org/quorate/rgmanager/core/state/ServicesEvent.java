@@ -41,8 +41,18 @@ public sealed interface ServicesEvent {
     /** A new epoch is in force. */
     record EpochInstalled(Epoch epoch) implements ServicesEvent {}
 
-    /** A node's failures through an epoch are settled: it runs nothing of what it ran then. */
-    record NodeFenced(int node, long through) implements ServicesEvent {}
+    /**
+     * A node's failures through an epoch are settled: it runs nothing of what it held locks for then.
+     *
+     * @param confirmed whether a fence agent or an administrator says so, and not a lease's end or the node's return
+     */
+    record NodeFenced(int node, long through, boolean confirmed) implements ServicesEvent {
+        /** The meaning of cmand's report. */
+        public static NodeFenced of(CmanEvent.NodeFenced told) {
+            return new NodeFenced(told.node().number(), told.through(),
+                    List.of("agent", "external", "override").contains(told.how()));
+        }
+    }
 
     /** A manager, perhaps this one, told the group something in the present epoch. */
     record Told(long epoch, int from, GroupMessage message) implements ServicesEvent {}

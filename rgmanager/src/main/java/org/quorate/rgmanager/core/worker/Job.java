@@ -86,6 +86,9 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
         /** This manager, since resources may run here against the service's record. */
         record Stray() implements Origin {}
 
+        /** This manager, to apply the updates that the service has missed. */
+        record Resume() implements Origin {}
+
         /** A client on this node. */
         record Client(long number) implements Origin {}
 
@@ -124,6 +127,6 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
 
     boolean isOwn() {
         return origin instanceof Origin.Self || origin instanceof Origin.Stray || isForDependency()
-                || isOfReconciler() || mayBeginDuringChange();
+                || isOfReconciler() || mayBeginDuringChange() || origin instanceof Origin.Resume;
     }
 }

@@ -64,6 +64,11 @@ final class OperatedTree {
         root().orElseThrow().likewise(running);
     }
 
+    /** Operates the service by the configuration in use, whose tree has been told what runs. */
+    void handOver() {
+        pin(false);
+    }
+
     private void pin(boolean is) {
         if (is || kept) {
             context.changes().touch(service);

@@ -98,7 +98,7 @@ final class StepRunner {
     }
 
     /** Begins a job. */
-    void begin(Job job) {
+    void begin(Job job, MissedUpdate missed) {
         request = job.request();
         cause = job.why();
         forChange = job.isForChange() && request == ServiceRequest.STOP;
@@ -109,6 +109,10 @@ final class StepRunner {
                 || context.isUnit(service));
         relocating = false;
         expecting = Optional.empty();
+        if (job.origin() instanceof Job.Origin.Resume) {
+            go(missed.begin());
+            return;
+        }
         var plans = new RequestPlans(context);
         if (!job.resource().isEmpty()) {
             go(plans.restartResource(service, tree.root().filter(_ -> permission.lock().isHeld()), job.resource()));

@@ -69,6 +69,13 @@ final class Upkeep {
             sending.mayHaveBegun();
         }
         if (mine && lock.isHeld()) {
+            // This comes before any check: the old definition may no longer describe what runs.
+            var update = worker.missedUpdate().takeJob();
+            if (update.isPresent()) {
+                worker.accept(update.get());
+                return;
+            }
+            worker.missedUpdate().forgetIfUndone();
             takeParts();
         }
         // Taking the parts may have begun a job, and that may have released the lock.

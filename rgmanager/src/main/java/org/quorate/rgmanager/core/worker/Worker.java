@@ -39,6 +39,7 @@ public final class Worker {
     private final StatusChecks checks;
     private final LockWait lockWait;
     private final Upkeep upkeep;
+    private final MissedUpdate missed;
 
     /** Who hears of what a worker ends. */
     public interface Endings {
@@ -62,6 +63,7 @@ public final class Worker {
                 success -> endings.stoppedInEmergency(service, success));
         checks = new StatusChecks(service, context, this, queue, runner, tree);
         lockWait = new LockWait(service, context, queue, runner, permission, endings);
+        missed = new MissedUpdate(service, context, this, tree);
         upkeep = new Upkeep(service, context, this, permission, tree, sending, checks);
     }
 
@@ -79,6 +81,14 @@ public final class Worker {
 
     public StatusChecks checks() {
         return checks;
+    }
+
+    public MissedUpdate missedUpdate() {
+        return missed;
+    }
+
+    Upkeep upkeep() {
+        return upkeep;
     }
 
     public LockWait lockWait() {
@@ -246,7 +256,7 @@ public final class Worker {
         if (begun.request() != STATUS) {
             context.say(Weight.DETAIL, begun.request().words() + " of " + service + ": " + begun.why());
         }
-        runner.begin(begun);
+        runner.begin(begun, missed);
     }
 
     /** Why a job that nobody has ordered is not due any more. */

@@ -21,7 +21,7 @@ import org.quorate.whatif.Scenario;
 public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
     /** The name under which the daemons know this command. */
     public static final String PROGRAM = "quorate";
-    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
+    static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
 
     /** Asks ccsd, which answers only root. */
     public static ActiveConfig read(Paths paths) throws IOException {

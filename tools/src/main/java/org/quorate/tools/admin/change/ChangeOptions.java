@@ -56,7 +56,8 @@ public final class ChangeOptions {
                 progress());
     }
 
-    private SettleWait settleWait() throws WrongInput {
+    /** The wait until the cluster has settled, with the user's limit. */
+    public SettleWait settleWait() throws WrongInput {
         try {
             return SettleWait.of(true, timeout).orElseThrow();
         } catch (IllegalArgumentException wrong) {

@@ -51,11 +51,18 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
             return new Names(config.root()).services().isEmpty() ? NONE : unknown(preview.unknown());
         }
         var pauses = preview.pauses().stream().collect(Collectors.groupingBy(Supervision::service));
-        return new Effect(preview.remarks().stream().map(remark -> "Note: " + remark).toList(), preview.services()
+        return new Effect(preview.notes().stream().map(note -> "Note: " + note).toList(), preview.services()
                 .stream().map(change -> new Service(change.service().text(), change.interrupts(),
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
-                .filter(service -> !service.lines().isEmpty()).toList(), List.of(), preview.fails());
+                .filter(service -> !service.lines().isEmpty()).toList(), abandoning(preview), preview.fails());
+    }
+
+    private static List<String> abandoning(Preview preview) {
+        return Stream.concat(preview.services().stream().filter(one -> one.kind() == ServiceChange.Kind.ABANDONED)
+                        .map(one -> one.service().text()), preview.postponed().stream()
+                        .flatMap(one -> one.abandoned().stream().map(resource -> resource + " of " + one.service())))
+                .distinct().map(what -> what + " would keep running, although cluster.conf no longer has it").toList();
     }
 
     private static List<String> lines(ServiceChange change, ClusterConfig config) {

@@ -13,6 +13,10 @@ import org.quorate.system.Paths;
 import org.quorate.tools.service.ServiceCall;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.OrderFacts;
 
 /** Requests and orders to this node's rgmanager. One that does not succeed is an {@link IOException}. */
 public record Orders(Paths paths, ClusterConfig config) {
@@ -65,6 +69,17 @@ public record Orders(Paths paths, ClusterConfig config) {
         }
         if (!succeeded(ended).why().isEmpty()) {
             progress.println("Warning: " + ended.why());
+        }
+    }
+
+    /** The orders that stand, and what pauses have left undone. */
+    public OrderFacts standing() throws IOException {
+        try {
+            return new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)
+                    .ask(new InternalRequest.FactsQuery(), ActiveConfig.DAEMON_LIMIT)
+                    .map(reply -> ((InternalReply.Facts) reply).facts().orders()).orElse(OrderFacts.NONE);
+        } catch (IOException | RefusedException missing) {
+            throw silent(missing);
         }
     }
 

@@ -18,6 +18,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
@@ -110,6 +111,12 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     /** All other tests are made for this report. */
     private Optional<String> fenceTests() {
         long tested = status.evidence().fenceTestedMs();
+        var untestable = health.problems().stream().filter(one -> one.is(ProblemKind.FENCE_DEVICE_UNTESTABLE))
+                .map(one -> one.names().getFirst()).collect(Collectors.joining(", "));
+        if (!untestable.isEmpty()) {
+            return Optional.of("fence devices that cannot be tested: " + untestable
+                    + (tested > 0 ? "; the others tested " + age(tested) + " ago" : ""));
+        }
         if (!status.quorum().quorate() || tested == Evidence.NO_DEVICES) {
             return Optional.empty();
         }

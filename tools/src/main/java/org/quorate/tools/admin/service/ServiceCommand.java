@@ -97,7 +97,7 @@ public final class ServiceCommand {
     @Command(name = "stop", description = "Stop a service until you start it, also over a power cut.")
     int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service)
             throws IOException, InterruptedException {
-        return options.run(paths -> new ServiceOrders(paths, service).stop());
+        return unlessRemoved(options, service, paths -> new ServiceOrders(paths, service).stop());
     }
 
     @Command(name = "move", description = "Move a service, or switch its primary over. No rule stays behind.")
@@ -141,11 +141,12 @@ public final class ServiceCommand {
         return options.run(paths -> new ServiceOrders(paths, service).pause(resource));
     }
 
-    @Command(name = "resume", description = "End that pause.")
+    @Command(name = "resume", description = "End that pause, and apply the changes that have waited for it.")
     int resume(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
             throws IOException, InterruptedException {
-        return options.run(paths -> new ServiceOrders(paths, service).resume(resource));
+        ChangeOptions.Planner resume = paths -> new ServiceOrders(paths, service).resume(resource);
+        return resource.isPresent() ? options.run(resume) : unlessRemoved(options, service, resume);
     }
 
     @Command(name = "why", description = "Explain why a service runs where it does, or does not run.")
@@ -169,6 +170,15 @@ public final class ServiceCommand {
     /** The names by which these commands know the resources of a service; none if there is no such service. */
     public static List<String> resourceNames(Names names, String service) {
         return names.findService(service).map(ServiceDrafts::resourceNames).orElse(List.of());
+    }
+
+    /** All that can be done for a removed service is to stop it. */
+    private static int unlessRemoved(ChangeOptions options, String service, ChangeOptions.Planner usual)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
+            return removed.isPresent() ? removed.get().stop() : usual.plan(paths);
+        });
     }
 
     private static int edit(ChangeOptions options, String verb, String service, Edit edit)

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -21,6 +22,7 @@ import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.service.RollingRestart;
 import org.quorate.whatif.Plan;
+import org.quorate.wire.internal.OrderFacts;
 
 /** The orders to one service of a quorate cluster, each with its prediction. */
 final class ServiceOrders {
@@ -165,8 +167,27 @@ final class ServiceOrders {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.MANAGE, resource.get());
         }
-        return !isFrozen() ? PlannedChange.none(name + " is not paused.")
-                : active.planned(List.of(step(Plan.Action.UNFREEZE, Optional.empty())));
+        var standing = orders.standing();
+        requireResumedNode(active, standing, name);
+        var steps = new ArrayList<Plan.Step>();
+        standing.pausedResources().stream().filter(one -> one.service().equals(name))
+                .forEach(one -> steps.add(new Plan.Step(Plan.Action.MANAGE, name.text(), "", name + "/" + one.path())));
+        if (standing.pendingUpdates().stream().anyMatch(one -> one.service().equals(name))) {
+            steps.add(step(Plan.Action.APPLY_UPDATE, Optional.empty()));
+        }
+        if (isFrozen()) {
+            steps.add(step(Plan.Action.UNFREEZE, Optional.empty()));
+        }
+        return steps.isEmpty() ? PlannedChange.none(name + " is not paused.") : active.planned(steps);
+    }
+
+    /** rgmanager would refuse only some of the steps, and leave the command half done. */
+    static void requireResumedNode(ActiveConfig active, OrderFacts standing, ServiceName unit) throws IOException {
+        var node = standing.reserved().stream().filter(one -> one.service().equals(unit)).findFirst()
+                .flatMap(one -> active.config().node(one.node())).map(NodeConfig::name);
+        if (node.isPresent()) {
+            throw new IOException(unit + " is paused with its node; run 'quorate resume " + node.get() + "' first");
+        }
     }
 
     private PlannedChange ofResource(Plan.Action action, String resource) throws WrongInput {

@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
@@ -71,13 +73,15 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
 
     private List<String> row(ClusterStatus.Node node) {
         return List.of(node.name(), node.state(), notes(node.name().equals(report.status().node()) ? "this node" : "",
-                node.maintenance() ? "drained" : "",
+                node.maintenance() ? "drained" : "", report.status().isHandsOff(node.name()) ? "paused" : "",
                 node.state().equals("member") && !node.rgmanager() ? "no rgmanager" : ""));
     }
 
     private List<String> services() {
         var status = report.status();
-        if (!status.servicesKnown() || status.services().isEmpty()) {
+        var removed = found(ProblemKind.SERVICE_ABANDONED)
+                .map(one -> List.of(Names.shortName(one.subject()), "removed", detail(one), "may still run")).toList();
+        if (!status.servicesKnown() || status.services().isEmpty() && removed.isEmpty()) {
             return List.of("", status.servicesKnown() ? "There are no services; 'quorate service add' adds one."
                     : "The services are not known on this node.");
         }
@@ -95,6 +99,7 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                 instances.getOrDefault(service.name(), List.of()).forEach(one -> rows.add(row(one)));
             }
         }
+        rows.addAll(removed);
         folded.forEach((node, count) -> rows.add(List.of(count + " more", "started", node, "--all lists them")));
         return table(List.of("Service", "State", "Node", "Notes"), rows);
     }
@@ -102,7 +107,33 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
     private List<String> row(ClusterStatus.Service service) {
         return List.of(Names.shortName(service.name()), report.status().stateOf(service), service.owner(),
                 notes(service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",
-                        service.restarts() > 0 ? "restarts: " + service.restarts() : ""));
+                        service.restarts() > 0 ? "restarts: " + service.restarts() : "", orders(service)));
+    }
+
+    private String orders(ClusterStatus.Service service) {
+        return Stream.of(found(ProblemKind.RESOURCE_PAUSED, service).map(one -> detail(one) + " paused"),
+                        found(ProblemKind.UPDATE_PENDING, service).limit(1).map(_ -> "update pending"),
+                        found(ProblemKind.SERVICE_BANNED, service).map(ban -> "banned from " + detail(ban)
+                                + (endOf(ban).isEmpty() ? "" : " until " + endOf(ban))))
+                .flatMap(some -> some).collect(Collectors.joining(", "));
+    }
+
+    private Stream<HealthProblem> found(ProblemKind kind) {
+        String text = kind.text();
+        return report.health().problems().stream().filter(one -> one.kind().equals(text));
+    }
+
+    private Stream<HealthProblem> found(ProblemKind kind, ClusterStatus.Service service) {
+        return found(kind).filter(one -> one.subject().equals(service.name()));
+    }
+
+    /** The resource or node that the problem of a service names. */
+    private static String detail(HealthProblem problem) {
+        return problem.names().get(1);
+    }
+
+    private static String endOf(HealthProblem ban) {
+        return ban.related().stream().findFirst().orElse("");
     }
 
     /** An agent that gives no note tells only by its score whether a replica has caught up. */
@@ -158,11 +189,17 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                         "severity", one.severity(), "subject", one.subject(), "title", one.title(),
                         "cause", one.cause(), "remedy", one.remedy())).toList(),
                 "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
-                        "rgmanager", one.rgmanager(), "drained", one.maintenance())).toList(),
+                        "rgmanager", one.rgmanager(), "drained", one.maintenance(),
+                        "paused", status.isHandsOff(one.name()))).toList(),
                 "servicesKnown", status.servicesKnown(),
                 "services", status.services().stream().map(one -> JsonText.object("name", one.name(),
                         "state", status.stateOf(one), "node", one.owner(), "paused", one.frozen(),
-                        "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs())).toList(),
+                        "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs(),
+                        "pausedResources", found(ProblemKind.RESOURCE_PAUSED, one).map(StatusScreen::detail).toList(),
+                        "updatePending", found(ProblemKind.UPDATE_PENDING, one).findAny().isPresent(),
+                        "bans", found(ProblemKind.SERVICE_BANNED, one)
+                                .map(ban -> JsonText.object("node", detail(ban), "until", endOf(ban))).toList()))
+                        .toList(),
                 "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
                         "node", one.node(), "state", one.state(), "role", one.role(),
                         "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));

@@ -26,7 +26,7 @@ class EffectTest {
         var preview = new Preview(List.of(), List.of(untouched(WEB), untouched(ServiceName.parse("other"))), List.of(),
                 "", List.of(new Supervision(WEB, Supervision.Part.SERVICE, "", true),
                         new Supervision(WEB, Supervision.Part.INSTANCE, "n1", true),
-                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false);
+                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false, List.of());
 
         var effect = Effect.of(preview, config);
 
@@ -47,6 +47,20 @@ class EffectTest {
         assertThat(effect.objections()).isEmpty();
         assertThat(effect.lines()).endsWith("service:web stays on n1. Its node is hands-off.",
                 "No running service is interrupted.");
+    }
+
+    @Test
+    void abandoningNeedsForceAndWaitingDoesNot() {
+        var config = ClusterConfig.despiteErrors(ClusterFile.parse("<cluster/>".getBytes(UTF_8)).root().orElseThrow());
+        var removed = new ServiceChange(ServiceName.parse("old"), ServiceChange.Kind.ABANDONED, 1, "", List.of());
+        var effect = Effect.of(new Preview(List.of(), List.of(removed), List.of(), "", List.of(), false, List.of(
+                new Preview.Postponed(WEB, "", List.of("script:app")),
+                new Preview.Postponed(ServiceName.parse("db"), "n1", List.of()))), config);
+
+        assertThat(effect.objections()).map(line -> line.split(" would ", -1)[0])
+                .containsExactly("service:old", "script:app of service:web");
+        assertThat(effect.lines())
+                .contains("Note: service:db keeps its old definition: the change waits for 'quorate resume n1'.");
     }
 
     private static ServiceChange untouched(ServiceName service) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
+import org.quorate.health.ProblemKind;
 import org.quorate.tools.admin.check.HealthReport;
 
 class StatusScreenTest {
@@ -66,5 +67,22 @@ class StatusScreenTest {
 
         assertThat(screen.text()).startsWith("UNKNOWN: ").contains("it hangs");
         assertThat(screen.exitStatus()).isEqualTo(1);
+    }
+
+    @Test
+    void showsEveryStandingOrder() {
+        var health = new Health(List.of(ProblemKind.RESOURCE_PAUSED.ofService("service:db", "script:job"),
+                ProblemKind.UPDATE_PENDING.ofService("service:db", "n1", "6"),
+                ProblemKind.SERVICE_ABANDONED.ofService("service:old", "n1"),
+                ProblemKind.SERVICE_BANNED.ofService("service:db", "n2")));
+        var screen = new StatusScreen(new HealthReport(report(List.of(service("db", "started"))).status(), health, 0),
+                false, false);
+
+        assertThat(screen.text()).endsWith("""
+                db       started  n1    script:job paused, update pending, banned from n2
+                old      removed  n1    may still run
+                """);
+        assertThat(screen.json()).containsIgnoringWhitespaces("""
+                "pausedResources": ["script:job"], "updatePending": true, "bans": [{"node": "n2", "until": ""}]""");
     }
 }
