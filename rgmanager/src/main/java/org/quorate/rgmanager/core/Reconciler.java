@@ -118,9 +118,11 @@ final class Reconciler {
             return false;
         }
         var record = context.record(service);
+        // A node that has joined in the middle of the stop is still owed its failback.
+        boolean judged = track.noteStopping(record.is(ServiceState.STOPPING)) && record.is(STOPPED);
         if (record.is(STARTING, STARTED)) {
             tracks.unplan(service);
-        } else if (targets.hasPreferences(service)) {
+        } else if (targets.hasPreferences(service) && !judged) {
             track.judge(targets.ranking(service));
         }
         return true;

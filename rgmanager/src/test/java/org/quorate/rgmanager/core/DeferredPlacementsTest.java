@@ -64,6 +64,17 @@ class DeferredPlacementsTest {
     }
 
     @Test
+    void failsBackToANodeThatJoinsDuringTheStopOfARestart() {
+        var world = world(0, 3, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");
+        act(world, 1, ServiceRequest.RELOCATE, "web", 1);
+        world.durations.put("stop ip:10.0.0.1 on 1", Duration.ofSeconds(40));
+        act(world, 1, ServiceRequest.RESTART, "web", 0, 1000);
+        world.crash(world.node(3));
+        pass(world, 120);
+        assertThat(record(world, "web").owner()).isEqualTo(3);
+    }
+
+    @Test
     void failsBackAServiceThatWasBusy() {
         for (int seed = 0; seed < 20; seed++) {
             var world = world(seed, 3, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");

@@ -39,6 +39,8 @@ public final class Track {
     private boolean migrationFailed;
     /** Whether this member has sent a write that replaces this version, in the present epoch. */
     private boolean writing;
+    /** Whether the record of {@link #version} says stopping. */
+    private boolean stopping;
 
     /** Notes the version of the record, and returns whether it is a new one. */
     public boolean see(long recordVersion, Moment now) {
@@ -50,6 +52,13 @@ public final class Track {
         migrationFailed = false;
         reopen();
         return true;
+    }
+
+    /** Notes whether the new version says stopping, and returns whether the one before did. */
+    public boolean noteStopping(boolean is) {
+        boolean was = stopping;
+        stopping = is;
+        return was;
     }
 
     /** Members or the configuration have changed, so a refused request may succeed, and a write may be lost. */
