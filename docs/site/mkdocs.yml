@@ -42,6 +42,7 @@ nav:
       - security.md
   - Tasks:
       - administration.md
+      - work-by-hand.md
       - ansible.md
       - fencing.md
       - network.md

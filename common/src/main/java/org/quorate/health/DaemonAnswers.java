@@ -76,7 +76,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var orders = new OrderProblems(facts.orders(),
                 all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
         var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(), orders.all(),
-                        orders.ofReserved(known),
+                        orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes()).all(),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))

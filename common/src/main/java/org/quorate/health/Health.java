@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,6 +24,11 @@ public record Health(List<HealthProblem> problems) {
     public Health untested(Map<String, String> why) {
         return ranked(Stream.concat(problems.stream(), new TreeMap<>(why).entrySet().stream()
                 .map(one -> ProblemKind.FENCING_UNTESTED.ofNode(one.getKey()).because(one.getValue()))));
+    }
+
+    /** The same after the members could not be probed, if there is such a reason. */
+    public Health unprobed(Optional<String> why) {
+        return ranked(Stream.concat(problems.stream(), why.map(ProblemKind.UNPROBED.ofCluster()::because).stream()));
     }
 
     private static Health ranked(Stream<HealthProblem> found) {

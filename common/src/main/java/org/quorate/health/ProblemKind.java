@@ -39,6 +39,8 @@ public enum ProblemKind {
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
             "Fencing could report success and leave it running. Correct the plug or machine name."),
+    STRAY_COPY(Severity.CRITICAL, "{2} of {0} is active on {1}, where the cluster has not started it",
+            "The service starts on no other node meanwhile. When your work is done, stop or unmount it on {1}."),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It may still be running on {1}, where its stop failed: remove the cause, disable it, then enable it. If"
                     + " the stop keeps failing, stop it by hand there, and confirm that (clusvcadm -d {0} --stopped)."),
@@ -101,6 +103,13 @@ public enum ProblemKind {
             "A failure would apply that unplanned. Restart the instances in turn: clusvcadm -R {0} --rolling."),
     SETTINGS_DIFFER(Severity.WARNING, "The instance of {0} on {1} has its own value of {2}",
             "A failover changes what clients get. Make the configuration files the same on all nodes."),
+    START_FAILED(Severity.WARNING, "The last start of {0} on {1} has failed",
+            "That node is tried last. Remove the cause, then move the service there, or run quorate service clear"
+                    + " {0}."),
+    PROBE_FAILED(Severity.WARNING, "It is not known whether {2} of {0} is active on {1}",
+            "Make sure that it is not, and repair its status check there. Then run quorate check --now."),
+    UNPROBED(Severity.WARNING, "The members were not probed for stray copies",
+            "Remove the cause, then run quorate check --now again."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
             "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
                     + " unfreeze the service."),

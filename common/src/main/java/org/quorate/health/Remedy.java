@@ -26,6 +26,10 @@ public enum Remedy {
     REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing, stop"
             + " it by hand on {1}, and confirm that (clusvcadm -d {0} --stopped)."),
     AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner."),
+    STOP_OR_ADOPT("Stop or demote it on {1}. If the service is stopped or paused, and only {1} runs it, starting or"
+            + " resuming the service adopts it there instead, as far as its rules allow."),
+    CLEAR_ABSENT("The service starts on no other node meanwhile. Run quorate start {1}, or make sure that it has"
+            + " stopped there and run quorate service clear {0}."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog.");

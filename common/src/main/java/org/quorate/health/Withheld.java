@@ -6,6 +6,7 @@ import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.internal.Sighting;
 
 /**
  * The daemons' replies for users other than root. A text that may quote an agent is left out whole: an agent can print
@@ -42,7 +43,8 @@ public final class Withheld {
     public static ServiceFacts from(ServiceFacts facts) {
         return new ServiceFacts(facts.replicas(), facts.failures().stream().map(one ->
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
-                facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders());
+                facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders(),
+                facts.sightings().stream().map(Sighting::withoutOutput).toList());
     }
 
     /** Without its note. */

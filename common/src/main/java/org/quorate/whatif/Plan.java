@@ -30,6 +30,16 @@ public record Plan(byte[] draft, List<Step> steps) {
             return this == MAINTENANCE_ON || this == MAINTENANCE_OFF;
         }
 
+        /** Whether it ends the pause of a service or node. */
+        public boolean endsPause() {
+            return this == UNFREEZE || this == HANDS_ON || this == RELEASE;
+        }
+
+        /** Whether it may start the services that it is about. */
+        public boolean mayStart() {
+            return endsPause() || this == ENABLE || this == RESTART || this == RELOCATE || this == MIGRATE;
+        }
+
         /** Whether an administrator says with it that the cause of the service's failures is repaired. */
         public boolean clearsFailures() {
             return this == CONVALESCE || this == RESET_FAILURES;

@@ -222,6 +222,10 @@ class HealthTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
+        n2 sees MISPLACED                 | critical | stray-copy              | unmount it on n2.
+        n2 sees WHOLE, no root            | critical | stray-copy              | adopts it there
+        n2 sees UNKNOWN                   | warning  | probe-failed            | quorate check --now.
+        n2 sees START_FAILED              | warning  | start-failed            | quorate service clear web.
         paused script:app                 | warning  | resource-paused         | quorate service resume web.
         runs by 1                         | warning  | update-pending          | quorate service resume web.
         runs by 1, frozen, reserved by n1 | warning  | update-pending          | quorate resume n1.

@@ -35,6 +35,7 @@ import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
 import org.quorate.wire.internal.OrderFacts;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.internal.Sighting;
 import org.quorate.wire.internal.TypedDecision;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
@@ -133,7 +134,9 @@ final class Scene {
                 words[2].equals("-") ? "" : "service:" + words[2])).toList();
         return new ServiceFacts(replicas, pastFailures(), waits, List.of(),
                 after("hands off ").map(Integer::valueOf).toList(),
-                after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders());
+                after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders(),
+                after("n2 sees ").map(kind -> new Sighting(WEB, 2, Sighting.Kind.valueOf(kind), "service:web/fs:data",
+                        1, 1, "")).toList());
     }
 
     private OrderFacts orders() {

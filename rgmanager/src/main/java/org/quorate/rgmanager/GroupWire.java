@@ -19,7 +19,9 @@ final class GroupWire {
             .with(11, GroupMessage.AttributesStored.class)
             .with(12, GroupMessage.ForceAttributes.class)
             .with(13, GroupMessage.Summary.class)
-            .with(14, GroupMessage.Supplement.class);
+            .with(14, GroupMessage.Supplement.class)
+            .with(15, GroupMessage.Probe.class)
+            .with(16, GroupMessage.Probed.class);
 
     private GroupWire() {}
 }

@@ -133,6 +133,8 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
+            case ServicesEffect.RunTheAgent(var caller, var agent) when agent.isProbe() ->
+                    links.agents().start(caller, links.commands().apply(agent), this::tell);
             case ServicesEffect.RunTheAgent(var service, var agent) -> {
                 checks.began(service, agent);
                 links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {

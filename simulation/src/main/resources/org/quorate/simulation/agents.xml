@@ -33,7 +33,7 @@
       <action name="stop" timeout="20"/>
       <action name="status" timeout="10" interval="5"/>
     </actions>
-    <special tag="rgmanager"><attributes maxinstances="1"/></special>
+    <special tag="rgmanager"><attributes maxinstances="1" probe="1"/></special>
   </resource-agent>
   <resource-agent name="script">
     <parameters>
@@ -65,6 +65,7 @@
       <action name="status" timeout="10" interval="6"/>
     </actions>
     <special tag="rgmanager">
+      <attributes probe="1"/>
       <child type="fs" start="1" stop="3"/>
       <child type="script" start="2" stop="1"/>
     </special>
@@ -95,6 +96,6 @@
       <action name="status" timeout="10" interval="6"/>
       <action name="migrate" timeout="60"/>
     </actions>
-    <special tag="rgmanager"><attributes maxinstances="1" init_on_add="0" destroy_on_delete="0"/></special>
+    <special tag="rgmanager"><attributes maxinstances="1" init_on_add="0" destroy_on_delete="0" probe="1"/></special>
   </resource-agent>
 </agents>

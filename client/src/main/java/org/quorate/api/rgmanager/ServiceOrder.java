@@ -1,5 +1,6 @@
 package org.quorate.api.rgmanager;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -94,6 +95,19 @@ public interface ServiceOrder {
      * @param node node id; 0 for all nodes
      */
     record ApplyUpdates(int node) implements ServiceOrder {}
+
+    /**
+     * Has all members look for resources that the cluster has not started, and is answered when they have. The answer
+     * is a warning while a member has release 0.4.0.
+     *
+     * @param services these and what depends on them; empty for all services
+     * @param resuming whether the owners of paused services also look whether they still run them
+     */
+    record Probe(List<ServiceName> services, boolean resuming) implements ServiceOrder {
+        public Probe {
+            services = List.copyOf(services);
+        }
+    }
 
     /**
      * Asks once whether the cluster has settled; {@link OrderClient#awaitSettled} repeats that.

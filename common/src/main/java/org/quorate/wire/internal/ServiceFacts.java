@@ -24,12 +24,14 @@ import org.quorate.api.rgmanager.ServiceState;
  * @param waits of the stopped services; of very many, only the first and those that wait for another service
  * @param tied  the services whose start, stop or move may interrupt another one
  * @param handsOff the ids of the nodes that are hands-off
+ * @param sightings those of an instance are given under the name of its service
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
-        List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders) {
+        List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
+        List<Sighting> sightings) {
     /** Nothing is known. */
-    public static final ServiceFacts NONE =
-            new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), OrderFacts.NONE);
+    public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
+            List.of(), OrderFacts.NONE, List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -41,6 +43,7 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         handsOff = List.copyOf(handsOff);
         findings = List.copyOf(findings);
         orders = orders == null ? OrderFacts.NONE : orders;
+        sightings = sightings == null ? List.of() : List.copyOf(sightings);
     }
 
     /**

@@ -39,7 +39,7 @@ record AgentMark(String operation, String resource) {
 
     /** Whether the call only looks at its resource. */
     boolean isCheck() {
-        return ActionRule.hasDepths(operation);
+        return ActionRule.hasDepths(operation) || operation.equals(RunAgent.PROBE);
     }
 
     /** The value of the variable. */

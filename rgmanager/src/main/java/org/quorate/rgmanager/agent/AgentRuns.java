@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs resource agents, each as leader of a process group of its own, with the environment that it is given and nothing
@@ -81,7 +82,7 @@ public final class AgentRuns implements AutoCloseable {
         String what = service.text() + ": " + run.type() + ":" + run.name() + " " + run.operation();
         var tail = new OutputTail();
         Consumer<String> log = line -> {
-            LOG.info("{}: {}", what, line);
+            LOG.atLevel(run.isProbe() ? Level.DEBUG : Level.INFO).log("{}: {}", what, line);
             tail.add(line);
         };
         var cause = Cause.EXITED;

@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportCollection;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
@@ -42,6 +43,7 @@ public final class EpochSync {
     private final Notices notices;
     private final Replication replication;
     private final HandsOffNode handsOff;
+    private final Probes probes;
     private final ReportDeadline deadline;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
@@ -58,7 +60,8 @@ public final class EpochSync {
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
-            Replication replication, Orders orders, HandsOffNode handsOff) {
+            Replication replication, Orders orders, HandsOffNode handsOff, Probes probes) {
+        this.probes = probes;
         this.handsOff = handsOff;
         this.replication = replication;
         this.maintenance = maintenance;
@@ -94,7 +97,7 @@ public final class EpochSync {
             var reports = new ReportCollection(context.self(), context.members().managers(), new GroupMessage.Report(
                     fresh, known, context.records().all(), List.copyOf(adopted), workers.busy(),
                     context.records().locked(), context.records().lockings(), context.wallSeconds(),
-                    events.unhandled(), context.history().numbers(), GroupMessage.Report.RECONCILES,
+                    events.unhandled(), context.history().numbers(), GroupMessage.Report.PROBES,
                     context.configuration().maintained().contains(context.self()), attributes));
             exchange = Optional.of(reports);
             context.tell(summarizes ? reports.summary() : reports.report());
@@ -174,6 +177,7 @@ public final class EpochSync {
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         reconciler.agreed(complete);
+        probes.agreed(complete);
         records.remember();
         workers.each(Worker::agreed);
         peerCalls.onAgreed();

@@ -92,7 +92,7 @@ final class Explanations {
             case Target.Wait(var reason, var what, _) -> switch (reason) {
                 case REFUSED, RETRY, BUSY -> lacking().or(this::blocker).orElse(what);
                 case DEPENDENCY -> "its dependency: " + what;
-                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, MEMBER, NO_NODE -> what;
+                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, MEMBER, SIGHTING, NO_NODE -> what;
             };
         };
     }

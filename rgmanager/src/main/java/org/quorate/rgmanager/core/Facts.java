@@ -1,16 +1,19 @@
 package org.quorate.rgmanager.core;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.ServiceFacts.PastFailure;
 import org.quorate.wire.internal.ServiceFacts.Reason;
 import org.quorate.wire.internal.ServiceFacts.Wait;
+import org.quorate.wire.internal.Sighting;
 
 /** The typed facts from which the verdict judges the services. */
 record Facts(CoreContext context, Replication replication) {
@@ -40,14 +43,19 @@ record Facts(CoreContext context, Replication replication) {
         return new ServiceFacts(replication.replicas(), failures, waits,
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
-                replication.findings(), new StandingOrders(context).facts());
+                replication.findings(), new StandingOrders(context).facts(), sightings());
+    }
+
+    private List<Sighting> sightings() {
+        return context.services().stream().flatMap(unit -> new SightingRules(context, unit).all()
+                .map(seen -> seen.of(context.configuration().replicated().serviceOf(unit)))).toList();
     }
 
     private static Optional<Reason> reason(Target.Wait wait) {
         return switch (wait.reason()) {
             case FENCING -> Optional.of(Reason.FENCING);
             case RETRY -> Optional.of(Reason.RETRY);
-            case NO_NODE -> Optional.of(Reason.NO_NODE);
+            case NO_NODE, SIGHTING -> Optional.of(Reason.NO_NODE);
             case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, DEPENDENCY, REFUSED, MEMBER -> Optional.empty();
         };
     }

@@ -11,6 +11,7 @@ import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.probe.SightingWrites;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -33,15 +34,17 @@ final class OrderCalls {
     private final Orders orders;
     private final Replication replication;
     private final Settling settling;
+    private final SightingWrites sightings;
 
     OrderCalls(CoreContext context, PeerCalls peerCalls, Workers workers, Orders orders, Replication replication,
-            Settling settling) {
+            SightingWrites sightings, Settling settling) {
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
         this.orders = orders;
         this.replication = replication;
         this.settling = settling;
+        this.sightings = sightings;
     }
 
     /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
@@ -114,6 +117,7 @@ final class OrderCalls {
 
     private void resetFailures(ServiceName service) {
         context.records().forgetFailedStarts(service);
+        sightings.clear(service);
         context.targets().tracks().of(service).reopen();
         replication.forgetFailures(service);
         for (var unit : List.of(service, ReplicatedServices.instance(service, context.self()))) {

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core;
 
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -9,6 +10,9 @@ import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
+import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -24,10 +28,13 @@ final class OrderRequests {
     private final RequestRouter router;
     private final Answers answers;
     private final Settling settling;
+    private final Probes probes;
     /** The clients whose orders are with the managers; empty without quorum, since no answer comes then. */
     private final SortedSet<Long> open = new TreeSet<>();
 
-    OrderRequests(CoreContext context, PeerCalls peerCalls, RequestRouter router, Answers answers, Settling settling) {
+    OrderRequests(CoreContext context, PeerCalls peerCalls, RequestRouter router, Answers answers, Settling settling,
+            Probes probes) {
+        this.probes = probes;
         this.context = context;
         this.peerCalls = peerCalls;
         this.router = router;
@@ -36,12 +43,40 @@ final class OrderRequests {
     }
 
     void asked(long client, ServiceOrder order) {
-        if (!context.quorate() || !context.members().takesPart() || context.ending()) {
-            answers.give(client, router.notReady());
-            return;
-        }
         open.add(client);
         switch (order) {
+            case ServiceOrder.HandsOn _ when context.configuration().nodes().keySet().stream()
+                    .anyMatch(context::isHandsOff) || !context.agreed() ->
+                    afterProbes(client, ProbePurpose.RESUME, context.declared(), order);
+            case ServiceOrder.SetManaged(var service, _, boolean managed) when managed && isDeclared(service) ->
+                    afterProbes(client, ProbePurpose.ORDER, List.of(service), order);
+            default -> carryOut(client, order);
+        }
+    }
+
+    private void afterProbes(long client, ProbePurpose purpose, List<ServiceName> services, ServiceOrder order) {
+        probes.after(purpose, services, () -> services.stream()
+                .flatMap(service -> new SightingRules(context, service).hung().stream()).findFirst()
+                .ifPresentOrElse(why -> refuse(client, ServiceResult.FAILURE, why), () -> carryOut(client, order)));
+    }
+
+    private void probe(long client, ServiceOrder.Probe order) {
+        var services = order.services().isEmpty() ? context.declared() : order.services().stream()
+                .filter(this::isDeclared).flatMap(one -> probes.withDependents(one).stream()).distinct().toList();
+        probes.after(order.resuming() ? ProbePurpose.RESUME : ProbePurpose.SURVEY, services, () -> end(client,
+                probes.reachAll() ? new Answer(ServiceResult.SUCCESS, 0, "") : new Answer(ServiceResult.WARNING, 0,
+                        "probes need quorum, and release 0.5.0 on all members")));
+    }
+
+    private void carryOut(long client, ServiceOrder order) {
+        if (!isReady()) {
+            if (open.remove(client)) {
+                answers.give(client, router.notReady());
+            }
+            return;
+        }
+        switch (order) {
+            case ServiceOrder.Probe probe -> probe(client, probe);
             case ServiceOrder.CheckSettled(int version) -> settling.check(version, answer -> end(client, answer));
             case ServiceOrder.Ban ban -> ban(client, ban);
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
@@ -57,6 +92,10 @@ final class OrderRequests {
             case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, OrderCall.APPLY_UPDATES.kind());
             default -> throw new AssertionError(order + " has no number on the wire");
         }
+    }
+
+    private boolean isReady() {
+        return context.quorate() && context.members().takesPart() && !context.ending();
     }
 
     void look() {

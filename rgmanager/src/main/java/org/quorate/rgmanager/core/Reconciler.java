@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
 import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.placement.Tracks;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -136,7 +137,8 @@ final class Reconciler {
         if (targets.hasPreferences(service)) {
             boolean owed = runs ? isMoveOwed(targets.of(service), acts)
                     : record.is(STARTING) || !record.is(DISABLED, FAILED) && targets.isDue(service);
-            if (owed) {
+            // The place that an administrator has chosen by hand sticks, like that of a move.
+            if (owed && new SightingRules(context, service).adopter().isEmpty()) {
                 tracks.of(service).postpone(targets.ranking(service), runs ? record.owner() : 0);
             } else {
                 tracks.of(service).judge(targets.ranking(service));
@@ -191,7 +193,7 @@ final class Reconciler {
 
     private void await(ServiceName service, Target.Wait wait, Optional<Target.Wait> before) {
         waits.put(service, wait);
-        if (wait.reason() == Target.Reason.NO_NODE) {
+        if (wait.reason() == Target.Reason.NO_NODE || wait.reason() == Target.Reason.SIGHTING) {
             withoutNode.add(service);
         }
         if (before.filter(last -> last.reason() == wait.reason() && last.until().equals(wait.until())).isEmpty()) {
@@ -206,6 +208,7 @@ final class Reconciler {
         switch (wait.reason()) {
             case NO_NODE -> decisions.tellOnce(service, "not started", new RefusalReasons(service, context).scores());
             case DEPENDENCY -> decisions.tellOnce(service, runs ? "postpone the move" : "not started", wait.what());
+            case SIGHTING -> decisions.tellOnce(service, "not started", "it waits for " + wait.what());
             case FENCING -> {
                 if (runs) {
                     decisions.tellOnce(service, "postpone the move", wait.what());

@@ -31,6 +31,7 @@ import org.quorate.rgmanager.core.change.Delta;
 import org.quorate.rgmanager.core.change.ServiceDelta;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -310,7 +311,9 @@ final class Reconfiguration {
             }
             switch (delta.orElseThrow().up(service)) {
                 case INITIALIZE -> {
-                    if (!context.parts().isTaken(service, next)) {
+                    // The stop stands in for a probe that could not tell.
+                    if (!context.findings().takeCertain(service) && !context.parts().isTaken(service, next)
+                            && !context.isHandsOff(context.self())) {
                         await(service, INIT, "it is new");
                     }
                 }
@@ -333,7 +336,7 @@ final class Reconfiguration {
             return;
         }
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
-        if (context.parts().has(service, next)) {
+        if (context.parts().has(service, next) && new SightingRules(context, service).againstGrowth().isEmpty()) {
             // Nothing waits for it: later jobs of the service queue up behind it.
             workers.of(service).accept(job(CONDITIONAL_START));
         } else {

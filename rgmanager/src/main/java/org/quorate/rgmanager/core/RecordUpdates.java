@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StopOrder;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Notices;
@@ -31,6 +32,7 @@ final class RecordUpdates {
     private final CoreContext context;
     private final Workers workers;
     private final Orders orders;
+    private final Probes probes;
     private final StateChangeLog stateLog;
     private final Notices notices;
     private final EventMaster events;
@@ -47,7 +49,8 @@ final class RecordUpdates {
     private final ServiceIndex<VersionedRecord> owned;
     private final ServiceIndex<Integer> kept;
 
-    RecordUpdates(CoreContext context, Workers workers, Orders orders, EventMaster events) {
+    RecordUpdates(CoreContext context, Workers workers, Orders orders, EventMaster events, Probes probes) {
+        this.probes = probes;
         this.orders = orders;
         this.context = context;
         this.events = events;
@@ -76,6 +79,7 @@ final class RecordUpdates {
                 notices.changed(before, write.record());
             }
             orders.written(before, write);
+            probes.written(before, write);
             remember();
         }
         if (from == context.self()) {
@@ -189,6 +193,7 @@ final class RecordUpdates {
         }
         if (awaited) {
             notices.fenced(node);
+            probes.sightings().fenced(node);
             context.targets().tracks().arrivals().fenced(node, context.now());
         }
         workers.each(Worker::lookAtLock);

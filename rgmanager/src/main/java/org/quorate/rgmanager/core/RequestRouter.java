@@ -28,6 +28,7 @@ import org.quorate.cli.ShortList;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -56,6 +57,7 @@ final class RequestRouter {
     private final EventMaster events;
     private final Replication replication;
     private final Answers answers;
+    private final TakingCharge charge;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -67,7 +69,8 @@ final class RequestRouter {
     private record Waiting(long client, RgRequest request, long toldIn) {}
 
     RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
-            Replication replication, Answers answers) {
+            Replication replication, Answers answers, Probes probes) {
+        charge = new TakingCharge(context, probes);
         this.answers = answers;
         this.replication = replication;
         this.events = events;
@@ -78,6 +81,16 @@ final class RequestRouter {
 
     /** A client asks. What changes anything waits while the managers are telling each other what runs where. */
     void clientAsks(long client, RgRequest request) {
+        if (request instanceof RgRequest.Act act && charge.probes().isComing(act.service())) {
+            charge.probes().afterUpdate(() -> clientAsks(client, request));
+        } else if (context.agreed()) {
+            charge.afterProbes(request, () -> route(client, request), reply -> answer(client, reply));
+        } else {
+            route(client, request);
+        }
+    }
+
+    private void route(long client, RgRequest request) {
         boolean ready = context.agreed() && !context.ending();
         switch (request) {
             case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _, RgRequest.SnapshotQuery _
@@ -116,6 +129,8 @@ final class RequestRouter {
             case RgRequest.Act act when isStart(act.request()) && isBanned(act, act.target()) ->
                     reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
                             context.nameOf(act.target()) + ": " + context.ban(act.service(), act.target()).get()));
+            case RgRequest.Act act when charge.refusal(act).isPresent() ->
+                    reply(client, act, charge.refusal(act).get());
             case RgRequest.Act act when needsRoom(act) -> {
                 enable(act.service());
                 answers.afterStart(client, act.service());
@@ -234,7 +249,7 @@ final class RequestRouter {
         } else {
             // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
             boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
-                    || isBanned(act, context.self())
+                    || context.exclusion(act.service(), context.self()).isPresent()
                     || context.configuration().relations().concern(act.service())
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);
             workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
@@ -381,7 +396,7 @@ final class RequestRouter {
                     answer.result().text() + ": " + answer.why());
         }
         if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {
-            answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), ""));
+            answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), charge.warning(act)));
         } else {
             answer(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
         }

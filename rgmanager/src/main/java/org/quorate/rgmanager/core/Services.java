@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -51,6 +53,7 @@ public final class Services {
     private final Emergency emergency;
     private final StartupRecovery leftBehind;
     private final Replication replication;
+    private final Probes probes;
     private final Reconciler reconciler;
     private final HandsOffNode handsOff;
     private final OutdatedServices outdated;
@@ -83,12 +86,13 @@ public final class Services {
         });
         events = new EventMaster(context, peerCalls);
         replication = new Replication(context, workers, peerCalls);
+        probes = new Probes(context, workers, replication.attributes());
         orders = new Orders(context, replication.attributes());
         answers = new Answers(context, orders);
         reconciler = new Reconciler(context, workers, peerCalls, events);
-        router = new RequestRouter(context, workers, peerCalls, events, replication, answers);
+        router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes);
         reconfiguration = new Reconfiguration(context, workers, this::configured);
-        records = new RecordUpdates(context, workers, orders, events);
+        records = new RecordUpdates(context, workers, orders, events, probes);
         handsOff = new HandsOffNode(context, workers, replication.attributes());
         outdated = new OutdatedServices(context, workers, replication.attributes());
         part = new ManagerLifecycle(context, workers, handsOff);
@@ -96,17 +100,19 @@ public final class Services {
         failed = new FailedServiceRecovery(context);
         maintenance = new Maintenance(context, events, fencing::isUnderWay);
         settling = new Settling(context, peerCalls, workers, reconciler, replication, handsOff,
-                reconfiguration::isUnderWay, () -> events.isBusy() || fencing.isUnderWay());
-        orderRequests = new OrderRequests(context, peerCalls, router, answers, settling);
-        orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, settling);
+                () -> reconfiguration.isUnderWay() || probes.holdsUpdate(),
+                () -> events.isBusy() || fencing.isUnderWay());
+        orderRequests = new OrderRequests(context, peerCalls, router, answers, settling, probes);
+        orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, probes.sightings(), settling);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
-                replication, orders, handsOff);
+                replication, orders, handsOff, probes);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part, handsOff);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
     }
 
-    /** Makes this manager send whole reports, for a rehearsal that replaces them and has no network to spare. */
-    public Services reportingWhole() {
+    /** Prepares this manager for a rehearsal: it sends whole reports, which that replaces, and probes nothing. */
+    public Services rehearsing() {
+        probes.rehearse();
         agreement.reportWhole();
         return this;
     }
@@ -137,7 +143,7 @@ public final class Services {
             case ServicesEvent.FactsAsked(long client) ->
                     context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
-            case ServicesEvent.Configured(var configuration) -> configure(configuration);
+            case ServicesEvent.Configured(var next) -> probes.beforeUpdate(next, () -> configure(next));
             case ServicesEvent.EndAsked() -> endInOrder();
             case ServicesEvent.DumpAsked() ->
                     context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
@@ -166,7 +172,7 @@ public final class Services {
         }
         do {
             lookAtChanges();
-        } while (context.parts().hasWoken() || workers.mayEndPauses() || reconciler.hasWork());
+        } while (context.parts().hasWoken() || workers.mayEndPauses() || reconciler.hasWork() || probes.hasWork());
         if (!fencing.isUnderWay()) {
             part.endIfLeft();
         }
@@ -184,6 +190,7 @@ public final class Services {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
         workers.endPauses();
+        probes.look();
         router.look();
         orderRequests.look();
         orderCalls.look();
@@ -232,6 +239,7 @@ public final class Services {
 
     private void watch() {
         managers.look();
+        probes.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();
         context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());
@@ -242,6 +250,9 @@ public final class Services {
         router.jobEnded(service, job, answer);
         reconciler.jobEnded(service, job, answer);
         reconfiguration.ended(service, job, answer.result());
+        if (part.is(Phase.CLEANING) && answer.result() == ServiceResult.SUCCESS) {
+            probes.cleaned(service);
+        }
         leftBehind.ended(service, answer.result());
     }
 
@@ -279,6 +290,8 @@ public final class Services {
                 ask.orders().stream().findFirst().ifPresentOrElse(call -> orderCalls.heard(from, ask, call),
                         () -> router.peerAsks(from, ask));
             }
+            case GroupMessage.Probe request -> probes.heard(request);
+            case GroupMessage.Probed report -> probes.heard(from, report);
             case GroupMessage.Reply reply -> peerCalls.onReply(reply);
             case GroupMessage.LockStarts(boolean locked) -> {
                 records.lockStarts(locked);
@@ -308,7 +321,7 @@ public final class Services {
 
     private void agentEnded(ServicesEvent.AgentEnded ended) {
         context.calls().ended(ended.service());
-        if (!replication.notified(ended.service())) {
+        if (!replication.notified(ended.service()) && !probes.agentEnded(ended)) {
             workers.of(ended.service()).agentEnded(ended);
         }
         // It may have been what another service's walk waits for.
@@ -319,6 +332,7 @@ public final class Services {
         context.history().keep(context.services());
         records.remember();
         orders.withdrawRemoved(old);
+        probes.sightings().configured(old);
         orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core;
 
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 
 import java.util.Collections;
@@ -16,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -131,7 +133,10 @@ final class Settling {
         int owner = record.owner();
         boolean stuck = owner != 0 && (!context.isOnline(owner) || context.isMaintained(owner)
                 || context.ban(service, owner).isPresent());
-        if (record.is(FAILED) || stuck) {
+        var seen = new SightingRules(context, service);
+        boolean stray = !record.is(DISABLED) && !record.frozen() && seen.againstGrowth().isPresent()
+                && seen.strays().noneMatch(copy -> context.isHandsOff(copy.node()));
+        if (record.is(FAILED) || stuck || stray) {
             return new Answer(ServiceResult.WARNING, 0, words(service));
         }
         boolean waits = context.configuration().replicated().has(service)

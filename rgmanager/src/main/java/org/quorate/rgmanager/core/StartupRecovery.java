@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -77,6 +78,7 @@ final class StartupRecovery {
         adopted.stream().filter(service -> !orphans.contains(service)).forEach(handsOff::found);
         // Without their locks, the resources of hands-off services would not be spared by the stop of another service.
         toClean.addAll(left.clean() && handsOff.unlocked().isEmpty() ? context.services() : List.of());
+        toClean.removeIf(this::isPaused);
         // Of two services with one resource, the older definition has it; the other still waits for it.
         var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o))
                 .sorted(Comparator.comparingInt(o -> left.kept().getOrDefault(o, context.configuration()).version()))
@@ -96,6 +98,13 @@ final class StartupRecovery {
         for (var service : List.copyOf(toClean)) {
             workers.of(service).accept(Job.own(INIT, 0, "stopping leftover resources at start-up"));
         }
+    }
+
+    /** By the orders on this node's disk. Somebody may run the service by hand, and the resume will probe it. */
+    private boolean isPaused(ServiceName unit) {
+        var service = context.configuration().replicated().serviceOf(unit);
+        return context.isHandsOff(context.self()) || context.attributes().reservations().holder(service).isPresent()
+                || context.order(OrderNames.frozen(service)).filter(OrderNames.YES::equals).isPresent();
     }
 
     /** A primary whose instance is cleaned up has to be stopped with it. */

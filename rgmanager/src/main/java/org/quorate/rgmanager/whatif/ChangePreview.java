@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
@@ -112,6 +113,11 @@ public final class ChangePreview {
         changed.forEach(cluster.agents()::mend);
         orders.stream().filter(order -> order.action().clearsFailures())
                 .forEach(order -> cluster.agents().mend(ServiceName.parse(order.service())));
+        orders.stream().map(order -> eventOf(order, next)).forEach(event -> {
+            if (event instanceof ServicesEvent.Asked(_, RgRequest.Act act)) {
+                cluster.agents().mend(act.service(), act.target());
+            }
+        });
         failures.plantIn(cluster);
         if (updates) {
             cluster.update(next);

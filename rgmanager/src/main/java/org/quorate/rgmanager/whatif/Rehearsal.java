@@ -114,7 +114,7 @@ final class Rehearsal {
     }
 
     private void boot(int node) {
-        cores.put(node, new Services(node, configuration.again(), time.now(), 1).reportingWhole());
+        cores.put(node, new Services(node, configuration.again(), time.now(), 1).rehearsing());
         tell(node, start.began(node, configuration, kept));
         // A core asks to join only once it has seen a quorate epoch.
         tell(node, new ServicesEvent.EpochInstalled(StandInMembership.beforeJoining(node, configuration)));

@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.wire.internal.Sighting;
 
 /** Agents that run nothing. Each call succeeds, except a start that is known to fail. */
 final class StandInAgents {
@@ -45,6 +46,8 @@ final class StandInAgents {
     StandInAgents(ManagerSnapshot state) {
         var attributes = state.attributes().stream().map(one -> new Located(one.node(), one.name()))
                 .collect(Collectors.toSet());
+        state.sightings().filter(seen -> seen.is(Sighting.Kind.START_FAILED))
+                .forEach(seen -> fail(seen.node(), seen.service().text()));
         for (var written : state.records()) {
             var service = written.record().name();
             state.managers().stream().filter(node -> written.note().failedStarts().containsKey(node)
@@ -62,6 +65,11 @@ final class StandInAgents {
     void mend(ServiceName service) {
         failing.removeIf(one -> one.name().equals(service.text())
                 || one.name().equals(ReplicatedServices.instance(service, one.node()).text()));
+    }
+
+    /** An administrator tries a service on a node again, and has presumably repaired it. */
+    void mend(ServiceName service, int node) {
+        failing.remove(new Located(node, service.text()));
     }
 
     List<Call> calls() {

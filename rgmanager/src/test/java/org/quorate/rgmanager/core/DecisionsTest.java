@@ -217,7 +217,7 @@ class DecisionsTest {
             node.tell(new ServicesEvent.CheckDue(APP));
             world.nodes().stream().filter(n -> n.manager.isEmpty() && n.up).forEach(world::startManager);
         }
-        pass(30);
+        pass(180);
         for (var service : List.of(APP, WEB, LATER, BOUND)) {
             var decisions = explain(1, service).decisions();
             assertThat(decisions).hasSizeLessThanOrEqualTo(DecisionHistory.KEPT).isSorted().doesNotHaveDuplicates();

@@ -28,7 +28,14 @@ public final class Fixture {
             <resource-agent name="ip"><parameters>
               <parameter name="address" primary="1" unique="1"/><parameter name="self_fence"/></parameters>
               <actions><action name="start" timeout="20"/><action name="stop" timeout="20"/>
-                <action name="status" timeout="20" interval="5"/></actions></resource-agent>""";
+                <action name="status" timeout="20" interval="5"/></actions>
+              <special tag="rgmanager"><attributes probe="1"/></special></resource-agent>""";
+    private static final String FS = """
+            <resource-agent name="fs"><parameters>
+              <parameter name="name" primary="1"/><parameter name="device" unique="1"/></parameters>
+              <actions><action name="start" timeout="20"/><action name="stop" timeout="20"/>
+                <action name="status" timeout="20" interval="5"/></actions>
+              <special tag="rgmanager"><attributes probe="1"/></special></resource-agent>""";
     private static final String SCRIPT = """
             <resource-agent name="script"><parameters>
               <parameter name="name" primary="1" unique="1"/></parameters>
@@ -40,7 +47,7 @@ public final class Fixture {
               <parameter name="recovery"><content default="restart"/></parameter></parameters>
               <actions><action name="start" timeout="300"/><action name="stop" timeout="120"/>
                 <action name="status" timeout="10" interval="5"/><action name="migrate" timeout="60"/></actions>
-              <special tag="rgmanager"><attributes maxinstances="1"/></special></resource-agent>""";
+              <special tag="rgmanager"><attributes maxinstances="1" probe="1"/></special></resource-agent>""";
 
     private static final String DB = """
             <resource-agent name="db"><parameters>
@@ -66,6 +73,7 @@ public final class Fixture {
         var reader = new ResourceRules.Reader();
         reader.add("service.sh", Xml.parse(SERVICE));
         reader.add("ip.sh", Xml.parse(IP));
+        reader.add("fs.sh", Xml.parse(FS));
         reader.add("script.sh", Xml.parse(SCRIPT));
         reader.add("vm.sh", Xml.parse(VM));
         reader.add("db.sh", Xml.parse(DB));

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,12 +28,17 @@ class OverloadTest {
     }
 
     private void addScripts(String slowOperation, Duration takes) {
+        if (slowOperation.equals("stop")) {
+            // A new service is stopped first only if its status tells nothing.
+            IntStream.rangeClosed(1, SERVICES).forEach(n -> world.exitCodes.put("status script:s" + n, 0));
+        }
         IntStream.rangeClosed(1, SERVICES).forEach(n -> world.durations.put(slowOperation + " script:s" + n, takes));
         add(SERVICES, "<script name='s%d'/>");
     }
 
     private long calls(String start) {
-        return world.calls.stream().filter(call -> call.agent().line().startsWith(start)).count();
+        return Stream.concat(world.calls.stream(), world.probes.stream())
+                .filter(call -> call.agent().line().startsWith(start)).count();
     }
 
     private void passUntil(BooleanSupplier condition, Duration most) {

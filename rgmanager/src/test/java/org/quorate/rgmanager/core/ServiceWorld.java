@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgReply;
@@ -133,6 +135,23 @@ final class ServiceWorld {
     int nodeOf(String service) {
         return world.nodes().stream().filter(node -> node.running.containsKey(ServiceName.parse(service)))
                 .mapToInt(node -> node.id).findFirst().orElse(0);
+    }
+
+    /** Somebody starts resources of a service, such as {@code script:app}, without the cluster. */
+    void startByHand(int node, String service, String... resources) {
+        var name = ServiceName.parse(service);
+        Stream.of(resources).forEach(resource ->
+                world.node(node).running.computeIfAbsent(name, _ -> new TreeSet<>()).add(name + "/" + resource));
+    }
+
+    void stopByHand(int node, String service) {
+        world.node(node).running.remove(ServiceName.parse(service));
+    }
+
+    /** The sightings of all services, such as {@code PART on 2}. */
+    List<String> sightings() {
+        return snapshotIn(ask(new RgRequest.SnapshotQuery())).sightings()
+                .map(seen -> seen.kind() + " on " + seen.node()).toList();
     }
 
     void check(int node, String name, boolean passes) {

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
@@ -35,7 +36,7 @@ final class SimulatedAgents {
 
     void run(Node node, ServicesEffect.RunTheAgent run) {
         var service = run.service();
-        world.calls.add(run);
+        (run.agent().isProbe() ? world.probes : world.calls).add(run);
         boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
         if (run.agent().operation().equals("start") && installed) {
             mustBeAlone(node, service);
@@ -88,7 +89,7 @@ final class SimulatedAgents {
 
     /** What the agent answers. */
     private int end(Node node, ServicesEffect.RunTheAgent run, boolean goesOn) {
-        var service = run.service();
+        var service = Probes.serviceOf(run.service());
         var agent = run.agent();
         var told = told(world.exitCodes, node, run);
         if (told.isPresent()) {
@@ -97,7 +98,7 @@ final class SimulatedAgents {
         double failures = agent.operation().equals("stop") ? world.stopFailures : world.agentFailures;
         boolean runs = node.running.containsKey(service) && node.running.get(service).contains(agent.node());
         boolean answers = chance.nextDouble() >= failures;
-        boolean success = answers && (runs || !agent.operation().equals("status"));
+        boolean success = answers && (runs || !List.of("status", "probe").contains(agent.operation()));
         int code = success ? 0 : answers ? NOT_RUNNING : 1;
         if (success && agent.operation().equals("stop") && goesOn) {
             stop(node, service, agent.node());

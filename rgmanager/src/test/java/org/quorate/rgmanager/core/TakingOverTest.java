@@ -30,7 +30,7 @@ class TakingOverTest {
 
     private final Services manager = new Services(1,
             Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000)
-            .reportingWhole();
+            .rehearsing();
     private final List<ServicesEffect> effects = new ArrayList<>();
 
     @Test

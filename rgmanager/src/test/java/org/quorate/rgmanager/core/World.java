@@ -41,7 +41,9 @@ public final class World {
     final SimulatedDatabases databases;
 
     final List<String> story;
+    /** The agent calls other than {@link #probes}. */
     final List<ServicesEffect.RunTheAgent> calls = new ArrayList<>();
+    final List<ServicesEffect.RunTheAgent> probes = new ArrayList<>();
     final Map<Long, RgReply> answers = new LinkedHashMap<>();
 
     /** Makes each call into a core, so that a test can measure it. */

@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.placement.ServiceSettings;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.simulation.world.Machine;
@@ -28,6 +30,7 @@ public final class ServiceAgents {
     private static final int FAILED = 1;
     private static final int NOT_RUNNING = 7;
     private static final int STAYED = 150;
+    private static final int MISPLACED = 160;
 
     private final World world;
     private final RunningResources resources;
@@ -40,6 +43,7 @@ public final class ServiceAgents {
     private Duration longest = Duration.ofMillis(300);
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean lying;
+    private boolean blind;
     private boolean straysSpared;
     private int failurePermille;
     private int slowPermille;
@@ -53,7 +57,7 @@ public final class ServiceAgents {
     }
 
     /** What an agent does to what. */
-    private record Use(NodeId node, String service, String resource, String operation, boolean real) {}
+    private record Use(NodeId node, String service, String resource, String operation, boolean real, boolean probe) {}
 
     /** A call that has not ended. */
     private record Running(SimulatedProcess by, ServiceName service, Runnable cancel) {}
@@ -106,6 +110,11 @@ public final class ServiceAgents {
         lying = true;
     }
 
+    /** From now on, probes find nothing. */
+    public void blindProbes() {
+        blind = true;
+    }
+
     /** From now on, what a killed rgmanager ran goes on beside what the next one runs. */
     public void spareStrays() {
         straysSpared = true;
@@ -124,8 +133,10 @@ public final class ServiceAgents {
      */
     void run(Rgmanager manager, ServiceName name, RunAgent call, Consumer<AgentEnded> exit) {
         var by = manager.process();
-        String service = name.text();
-        boolean check = call.operation().equals("status") || call.operation().equals("monitor");
+        String caller = Probes.serviceOf(name).text();
+        String service = call.isProbe() && call.type().equals("db")
+                ? ServiceSettings.instanceName(caller, by.machine().id().number()) : caller;
+        boolean check = List.of("status", "monitor", "probe").contains(call.operation());
         var agent = by.machine().start(AGENT);
         if (!check) {
             changing.add(agent);
@@ -140,7 +151,7 @@ public final class ServiceAgents {
         agent.whenEnded(() -> calls.remove(running));
         var use = new Use(by.machine().id(), service, call.type() + ":" + call.name(), call.operation(),
                 // The agent of a service as a whole starts nothing.
-                !call.type().equals("service"));
+                !call.type().equals("service"), call.isProbe());
         watchers.forEach(watcher -> watcher.told(use.node(), service, use.resource(), use.operation()));
         boolean fails = chance.permille(failurePermille);
         var takes = duration(use);
@@ -152,7 +163,7 @@ public final class ServiceAgents {
             by.at(world.time().now(), () -> exit.accept(new AgentEnded(name, call.node(), code)));
         };
         Consumer<Boolean> finish = failing -> exits.accept(end(use, call, failing));
-        if (call.type().equals("db")) {
+        if (call.type().equals("db") && (!use.probe() || isRunning(use) && !blind)) {
             databases.begin(use.node(), service, call);
             agent.at(world.time().now().plus(takes), () -> databases.useAttributes(manager, service, call,
                     () -> agent.at(world.time().now(),
@@ -210,7 +221,11 @@ public final class ServiceAgents {
     }
 
     private int end(Use use, RunAgent call, boolean fails) {
+        if (use.probe() && blind) {
+            return NOT_RUNNING;
+        }
         int code = switch (use.operation()) {
+            case "probe" -> fails ? FAILED : search(use);
             case "start" -> {
                 // It runs by now at the latest, whatever has been done to it meanwhile.
                 if (use.real() && !fails && !isBroken(use)) {
@@ -235,6 +250,13 @@ public final class ServiceAgents {
         return code;
     }
 
+    private int search(Use use) {
+        if (resources.isRunning(use.node(), RunningResources.OUTSIDE, use.resource())) {
+            return MISPLACED;
+        }
+        return isRunning(use) ? 0 : NOT_RUNNING;
+    }
+
     private int migrate(Use use, String target) {
         if (!isRunning(use)) {
             return NOT_RUNNING;
@@ -255,7 +277,10 @@ public final class ServiceAgents {
         return broken.getOrDefault(use.resource(), new TreeSet<>()).contains(use.node());
     }
 
+    /** A probe that finds nothing has not failed, and must not excuse what becomes of the service. */
     private void failed(Use use) {
-        world.happened(new WorldEvent.AgentFailed(use.node(), use.service(), use.resource(), use.operation()));
+        if (!use.probe()) {
+            world.happened(new WorldEvent.AgentFailed(use.node(), use.service(), use.resource(), use.operation()));
+        }
     }
 }

@@ -169,6 +169,8 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
         }
         var better = present.nodes().stream().filter(one -> domain.draws(node, one, present.nodes()))
                 .filter(one -> present.leavesRoom(service, one))
+                // A failback to a node whose last start has failed would be an outage that is known to be in vain.
+                .filter(one -> !history.lastStartFailed(present.idOf(one), service))
                 .filter(one -> restart.isEmpty() || one.equals(restart.get().node().machine().name().name()))
                 .filter(one -> !isExplained(service, present.idOf(one))).toList();
         return better.isEmpty() ? Optional.empty() : Optional.of("it runs on " + node + ", and better suit " + better);

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
@@ -121,6 +122,20 @@ final class ServiceHistory {
     boolean failed(String service, String operation) {
         return any(Moment.START, what -> what instanceof WorldEvent.AgentFailed(_, var whose, _, var which)
                 && whose.equals(service) && which.equals(operation));
+    }
+
+    /** Whether a service failed to start on a node, and has not been started there since. */
+    boolean lastStartFailed(NodeId node, String service) {
+        boolean failed = false;
+        for (var past : all) {
+            if (past.what() instanceof WorldEvent.AgentFailed(var where, var whose, _, var operation)) {
+                failed |= where.equals(node) && whose.equals(service) && operation.equals("start");
+            } else if (past.what() instanceof WorldEvent.OwnRecordsChanged(var where, var records)) {
+                failed &= !where.equals(node) || records.stream()
+                        .noneMatch(record -> record.name().text().equals(service) && record.is(ServiceState.STARTED));
+            }
+        }
+        return failed;
     }
 
     /** Whether a resource of a service failed to stop on a node at some time. */

@@ -11,8 +11,13 @@ import org.quorate.api.cman.NodeId;
  * The resources that really run on each node: resources begin to run when their agent begins to start them, and end
  * when it has stopped them, when they die, or with their machine. */
 public final class RunningResources {
+    /** Stands for the service of a resource that is in use in a way that no agent would stop. */
+    public static final String OUTSIDE = "by-hand:outside";
+
     private final World world;
     private final SortedMap<NodeId, SortedMap<String, SortedSet<String>>> running = new TreeMap<>();
+    /** The resources on each node whose last start was made by hand. */
+    private final SortedSet<String> byHand = new TreeSet<>();
 
     /** Nothing runs. */
     public RunningResources(World world) {
@@ -26,9 +31,20 @@ public final class RunningResources {
 
     /** It may run from now on. */
     public void started(NodeId node, String service, String resource) {
+        byHand.remove(node + " " + resource);
         running.computeIfAbsent(node, _ -> new TreeMap<>()).computeIfAbsent(service, _ -> new TreeSet<>())
                 .add(resource);
         world.happened(new WorldEvent.ResourceStarted(node, service, resource));
+    }
+
+    /** The same without the cluster. */
+    public void startedByHand(NodeId node, String service, String resource) {
+        started(node, service, resource);
+        byHand.add(node + " " + resource);
+    }
+
+    public boolean wasStartedByHand(NodeId node, String resource) {
+        return byHand.contains(node + " " + resource);
     }
 
     /** It runs no more. */
@@ -53,6 +69,12 @@ public final class RunningResources {
     /** Whether it runs there. */
     public boolean isRunning(NodeId node, String service, String resource) {
         return running.getOrDefault(node, new TreeMap<>()).getOrDefault(service, new TreeSet<>()).contains(resource);
+    }
+
+    /** The nodes on which a resource runs, for whatever service. */
+    public List<NodeId> nodesWith(String resource) {
+        return running.keySet().stream()
+                .filter(node -> running.get(node).values().stream().anyMatch(all -> all.contains(resource))).toList();
     }
 
     /** All resources that run anywhere, by name. */

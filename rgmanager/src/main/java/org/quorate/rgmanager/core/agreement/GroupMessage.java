@@ -52,7 +52,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    {@link #RECONCILES}; release 0.4.0 ignores all orders beside a manager that says less
+     * @param rules    {@link #PROBES}; release 0.4.0 says 3, and ignores all orders beside a manager that says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      */
@@ -60,8 +60,8 @@ public sealed interface GroupMessage {
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained, AttributeReport attributes) implements Reporting {
-        /** The rules of a manager that has a reconciler, and keeps orders. */
-        public static final int RECONCILES = 3;
+        /** The rules of a manager that knows {@link Probe}. */
+        public static final int PROBES = 4;
 
         public Report {
             known = Collections.unmodifiableSortedMap(known == null ? new TreeMap<>() : new TreeMap<>(known));
@@ -192,6 +192,37 @@ public sealed interface GroupMessage {
 
     /** An administrator ends the wait for nodes that may have newer stored attributes. */
     record ForceAttributes() implements GroupMessage {}
+
+    /**
+     * All managers are to probe some services. It is sent only while all know it.
+     *
+     * @param asker   node id; 0 for a round that all members want, which is made once however many ask
+     * @param id      tells the asker's rounds apart
+     * @param version the oldest version of cluster.conf to probe by
+     */
+    record Probe(int asker, long id, ProbePurpose purpose, int version, List<ServiceName> services)
+            implements GroupMessage {
+        public Probe {
+            services = List.copyOf(services);
+        }
+
+        public boolean isShared() {
+            return asker == 0;
+        }
+    }
+
+    /**
+     * The sender has probed, and has sent its sightings.
+     *
+     * @param round    the number of the round within the epoch, from 1
+     * @param inactive the objects whose status checks have failed there, and so do not always succeed
+     * @param last     false if it needs the others' reports to judge its own readings, and reports again then
+     */
+    record Probed(long round, List<String> inactive, boolean last) implements GroupMessage {
+        public Probed {
+            inactive = inactive == null ? List.of() : List.copyOf(inactive);
+        }
+    }
 
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}

@@ -77,6 +77,11 @@ public final class ReportExchange {
         return managers.keySet().stream().filter(node -> !managers.get(node).equals(before.get(node))).toList();
     }
 
+    /** Whether no manager is of release 0.4.0, which does not probe. */
+    public boolean allProbe() {
+        return reports.values().stream().allMatch(report -> report.rules() >= Report.PROBES);
+    }
+
     /** What any of them knows to have happened and not to be decided about. */
     public List<Occurrence> unhandled() {
         return reports.values().stream().flatMap(r -> r.unhandled().stream()).distinct().toList();

@@ -45,6 +45,7 @@ public final class AttributeTable {
     private boolean hadKeepers;
     private final OrderView orders = new OrderView(this);
     private final Reservations reservations = new Reservations();
+    private final Sightings sightings = new Sightings(this);
 
     public AttributeTable(int self) {
         this.self = self;
@@ -60,6 +61,7 @@ public final class AttributeTable {
         values.keySet().removeIf(NodeAttribute::forever);
         copy.values().forEach(value -> values.put(value, value));
         reservations.replace(copy.values());
+        sightings.reread();
         stored = copy.stamp();
         view = copy.view();
     }
@@ -92,6 +94,7 @@ public final class AttributeTable {
                         || value.start() != 0 && value.start() == startOf.applyAsLong(value.node()))
                 .forEach(value -> values.put(value, value));
         passing = new Stamp(epoch, 0);
+        sightings.reread();
         orders.judge(startOf);
         hadKeepers = recorded.era() > 0 || stored.era() > 0;
         missed = read.missed();
@@ -141,6 +144,7 @@ public final class AttributeTable {
         complete = true;
         keeps = true;
         missed = List.of();
+        sightings.reread();
     }
 
     /** Applies a write, unless it is one of a stored value and there are no keepers. */
@@ -153,6 +157,7 @@ public final class AttributeTable {
         } else {
             values.put(write, write.ofStart(nodeStart));
         }
+        sightings.written(write);
         if (write.forever()) {
             stored = stored.next();
             if (write.node() == 0) {
@@ -172,6 +177,7 @@ public final class AttributeTable {
     /** Quorum is lost: the others may go on without this node. */
     public void forget() {
         values.keySet().removeIf(value -> !value.forever());
+        sightings.reread();
         passing = Stamp.NONE;
         complete = false;
         keeps = false;
@@ -199,6 +205,10 @@ public final class AttributeTable {
 
     public OrderView orders() {
         return orders;
+    }
+
+    public Sightings sightings() {
+        return sightings;
     }
 
     public Reservations reservations() {

@@ -28,6 +28,11 @@ public record Part(String name, String text) implements Comparable<Part> {
         return new Part(name, name.replaceFirst(":", " "));
     }
 
+    /** Whether it is of a kind such as {@code ip} or {@code device}. */
+    public boolean isOfKind(String kind) {
+        return text.startsWith(kind + " ");
+    }
+
     private static String digest(String whole) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(whole.getBytes(StandardCharsets.UTF_8));

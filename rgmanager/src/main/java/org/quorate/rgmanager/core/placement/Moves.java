@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.time.Moment;
 
@@ -78,7 +79,8 @@ final class Moves {
     }
 
     private Target place() {
-        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner) && cluster.ban(service, owner).isEmpty()) {
+        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner)
+                && cluster.exclusion(service, owner).isEmpty()) {
             return STAY;
         }
         var ranking = targets.ranking(service);
@@ -90,7 +92,8 @@ final class Moves {
     private Target departure(Ranking ranking, Optional<Integer> next) {
         String why = cluster.nameOf(owner) + (cluster.isMaintained(owner) ? " is " : ": ") + ranking.why(owner);
         var reasons = new RefusalReasons(service, cluster);
-        boolean live = isMigratable() && !track.hasMigrationFailed();
+        boolean live = isMigratable() && !track.hasMigrationFailed()
+                && new SightingRules(cluster, service).adopter().isEmpty();
         return next.filter(_ -> live || couldStartAgain()).<Target>map(node -> new Move(node, live, why))
                 .orElseGet(() -> new Stop(Stop.Cause.NO_NODE, why + ", and no other member can run it: "
                         + (next.isEmpty() ? reasons.scores() : reasons.dependency())));
@@ -99,7 +102,7 @@ final class Moves {
     /** A preference is not worth the outage of a VM that cannot be migrated, nor the stop of an unmanaged resource. */
     private Target improvement(Ranking ranking, Stream<Integer> others) {
         var better = others.filter(node -> track.judged(node) == Fit.BARRED || freesFollower(ranking, node))
-                .filter(ranking::isBetterThanOwner).toList();
+                .filter(node -> ranking.fit(node) != Fit.FAILED_BEFORE).filter(ranking::isBetterThanOwner).toList();
         if (better.isEmpty() || track.hasMigrationFailed()) {
             return STAY;
         }

@@ -16,6 +16,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Ranking;
+import org.quorate.rgmanager.core.policy.SightingRules;
 
 /** The search for a node with room for a service, if need be in place of less important ones. */
 public record Rooms(ClusterState cluster, MemberChoice choice) {
@@ -32,10 +33,17 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
         return ranking.nodes().stream().filter(node -> choice.mayRunBeside(service, node));
     }
 
-    /** The best free member, or else the one that is cheapest to free. */
+    /** The best free member, or else the one that is cheapest to free. Those with a failed start come after both. */
     Optional<Room> find(ServiceName service) {
-        return free(service, choice.ranking(service, cluster.online())).findFirst()
-                .map(node -> new Room(node, List.of())).or(() -> toFree(service, cluster.online()));
+        var seen = new SightingRules(cluster, service);
+        var online = cluster.online();
+        var unfailed = online.stream().filter(node -> seen.failedStart(node).isEmpty()).toList();
+        return find(service, unfailed).or(() -> unfailed.equals(online) ? Optional.empty() : find(service, online));
+    }
+
+    private Optional<Room> find(ServiceName service, List<Integer> nodes) {
+        return free(service, choice.ranking(service, nodes)).findFirst()
+                .map(node -> new Room(node, List.of())).or(() -> toFree(service, nodes));
     }
 
     /** Whether a service has a node only if less important ones give way. */

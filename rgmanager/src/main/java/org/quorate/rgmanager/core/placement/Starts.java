@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.placement.Target.Wait;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.RetrySchedule;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 
 /** The {@link Target} of a service that nobody runs. */
@@ -51,19 +52,39 @@ final class Starts {
         var target = note.intent() == Intent.STOP ? halted() : targets.hold(service).or(this::dependency)
                 .orElseGet(this::place);
         return target instanceof Wait(var reason, var what, _)
-                && (reason == Reason.DEPENDENCY || reason == Reason.NO_NODE) ? new Stop(Stop.Cause.NO_NODE, what)
-                : target;
+                && (reason == Reason.DEPENDENCY || reason == Reason.NO_NODE || reason == Reason.SIGHTING)
+                ? new Stop(Stop.Cause.NO_NODE, what) : target;
     }
 
     /** The wait that comes before any choice of a node. */
     Optional<Target> obstacle() {
-        return lastingObstacle().or(this::retry).or(this::joiningMember);
+        return lastingObstacle().or(this::retry).or(this::joiningMember).or(this::probe);
     }
 
     private Optional<Target> lastingObstacle() {
         boolean halted = record.is(STOPPED) && (note.intent() == Intent.STOP
                 || note.startDue() && cluster.policy(service).waitsAfterFailure());
-        return targets.hold(service).or(this::dependency).or(() -> halted ? Optional.of(halted()) : Optional.empty());
+        return targets.hold(service).or(this::dependency).or(() -> halted ? Optional.of(halted()) : Optional.empty())
+                .or(this::doubt);
+    }
+
+    /** With its first start, the cluster takes charge of a service. */
+    private Optional<Target> doubt() {
+        return hasRun() ? Optional.empty()
+                : new SightingRules(cluster, service).againstTakingCharge(0).map(Starts::forAdministrator);
+    }
+
+    private static Target forAdministrator(String advice) {
+        return new Wait(Reason.SIGHTING, "an administrator: " + advice);
+    }
+
+    private Optional<Target> probe() {
+        return !hasRun() && targets.tracks().of(service).awaitsProbe()
+                ? Optional.of(new Wait(Reason.BUSY, "the probes of its disks on all members")) : Optional.empty();
+    }
+
+    private boolean hasRun() {
+        return record.owner() != 0 || record.lastOwner() != 0;
     }
 
     private Target halted() {
@@ -97,7 +118,7 @@ final class Starts {
 
     /** Without this wait the first manager of a cold start would take all services. */
     Optional<Target> joiningMember() {
-        if (record.owner() != 0 || record.lastOwner() != 0) {
+        if (hasRun()) {
             return Optional.empty();
         }
         return targets.tracks().arrivals().expectedSince().entrySet().stream().flatMap(expected -> {
@@ -122,7 +143,8 @@ final class Starts {
     private Target place() {
         var room = targets.rooms(service).after(claims()).find(service);
         if (room.isEmpty()) {
-            return nowhere();
+            return new SightingRules(cluster, service).againstResourceStarts().map(Starts::forAdministrator)
+                    .orElseGet(this::nowhere);
         }
         if (room.get().occupants().isEmpty()) {
             return new Start(targets.tracks().planned(service).orElse(room.get().node()), why());

@@ -79,6 +79,8 @@ public sealed interface Target {
         REFUSED,
         /** A member is about to join, or has to prove that it stays. */
         MEMBER,
+        /** A probe has found a stray copy, or has hung. */
+        SIGHTING,
         NO_NODE
     }
 }

@@ -41,6 +41,8 @@ public final class Track {
     private boolean writing;
     /** Whether the record of {@link #version} says stopping. */
     private boolean stopping;
+    /** The number of unfinished probes that its first start waits for. */
+    private int probes;
 
     /** Notes the version of the record, and returns whether it is a new one. */
     public boolean see(long recordVersion, Moment now) {
@@ -110,6 +112,18 @@ public final class Track {
 
     boolean hasMigrationFailed() {
         return migrationFailed;
+    }
+
+    public void probeBegan() {
+        probes++;
+    }
+
+    public void probeEnded() {
+        probes--;
+    }
+
+    boolean awaitsProbe() {
+        return probes > 0;
     }
 
     public void write() {

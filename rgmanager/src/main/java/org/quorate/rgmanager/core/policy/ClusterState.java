@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Sighting;
 
 /** The cluster state that a request may read. All of it may have changed at the next step. */
 public interface ClusterState {
@@ -122,6 +123,16 @@ public interface ClusterState {
         return order(new OrderNames.Ban(service, node).name()).map(value -> "banned"
                 + OrderNames.Ban.end(value).map(end -> " until " + Instant.ofEpochSecond(end)).orElse("")
                 + "; clusvcadm --unban " + service + " -m " + nameOf(node) + " lifts that");
+    }
+
+    /** What was seen of a service or instance on the nodes; {@link SightingRules} says what follows from it. */
+    default List<Sighting> sightings(ServiceName unit) {
+        return List.of();
+    }
+
+    /** The ban or the stray copy that keeps a service off a node; to be read behind the node's name. */
+    default Optional<String> exclusion(ServiceName unit, int node) {
+        return ban(unit, node).or(() -> new SightingRules(this, unit).against(node));
     }
 
     /** Whether the resource at a path is unmanaged, or nested in one that is. */

@@ -52,11 +52,11 @@ public final class PlacementRules {
 
     /** Why a service must not run on a node. */
     public Optional<String> against(ServiceName service, int node) {
-        return cluster.ban(service, node).or(() -> relations.concern(service)
+        return cluster.exclusion(service, node).or(() -> relations.concern(service)
                 ? againstCompany(service, node).or(() -> unmet(service, node)) : Optional.empty());
     }
 
-    /** Whether only the services that run on a node keep this one from it. */
+    /** Whether only the services that run on a node, or a stray copy, keep this one from it. */
     boolean lacksOnlyRoom(ServiceName service, int node) {
         return against(service, node).isPresent() && cluster.ban(service, node)
                 .or(() -> awayFromLeader(service, node, _ -> false))
@@ -147,16 +147,17 @@ public final class PlacementRules {
         return !value.isEmpty() && !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
-    /** The other members that maintenance, its failover domain and its bans leave it. */
+    /** The other members that maintenance, its failover domain, its bans and stray copies leave it. */
     private Stream<Integer> others(ServiceName service, int node) {
         return cluster.online().stream().filter(other -> other != node && !cluster.isMaintained(other)
-                && cluster.configuration().allows(service, other) && cluster.ban(service, other).isEmpty());
+                && cluster.configuration().allows(service, other) && cluster.exclusion(service, other).isEmpty());
     }
 
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */
     public Optional<String> yields(ServiceName service, int node) {
         return softRival(service, node).filter(_ -> others(service, node).anyMatch(other -> against(service, other)
-                .or(() -> softRival(service, other)).or(() -> strandedFollower(service, other)).isEmpty()));
+                .or(() -> softRival(service, other)).or(() -> strandedFollower(service, other))
+                .or(() -> failedStart(service, other)).isEmpty()));
     }
 
     Optional<String> softRival(ServiceName service, int node) {
@@ -186,10 +187,15 @@ public final class PlacementRules {
         if (!cluster.configuration().allows(follower, node)) {
             return Optional.of("its failover domain does not allow " + cluster.nameOf(node));
         }
-        return cluster.ban(follower, node).or(() -> awayFromLeader(follower, node, moving))
+        return cluster.exclusion(follower, node).or(() -> awayFromLeader(follower, node, moving))
                 .or(() -> missingInstance(follower, node))
                 .or(() -> besideRival(follower, node, moving).filter(_ -> !runsOn(follower, node)))
-                .or(() -> failedRequirement(follower, node));
+                .or(() -> failedRequirement(follower, node)).or(() -> failedStart(follower, node));
+    }
+
+    /** Why a node is tried last for a service. */
+    Optional<String> failedStart(ServiceName service, int node) {
+        return new SightingRules(cluster, service).demerit(node);
     }
 
     /** A leader, and then all that are with it and would be started there. */

@@ -66,7 +66,7 @@ public record Promotion(ClusterState cluster, ServiceName service) {
     }
 
     /** Why a node is no candidate by its scores: one is negative, or missing. */
-    private Optional<String> againstByScore(int node) {
+    Optional<String> againstByScore(int node) {
         return ruledOut(node).or(() -> resources().stream().filter(resource -> scoreOf(resource, node).isEmpty())
                 .findFirst().map(resource -> "the agent of " + resource + " has given it no score"));
     }

@@ -30,6 +30,8 @@ public final class Ranking {
     /** How far maintenance and the rules let a service use a member, the worst first. */
     public enum Fit {
         BARRED,
+        /** The last start of the service there has failed. */
+        FAILED_BEFORE,
         /** A service that is {@code with} it could not run there. */
         STRANDS_FOLLOWER,
         /** A soft {@code apart} speaks against it. */
@@ -53,6 +55,9 @@ public final class Ranking {
         if (bar(node).isPresent()) {
             return Fit.BARRED;
         }
+        if (choice.rules().failedStart(service, node).isPresent()) {
+            return Fit.FAILED_BEFORE;
+        }
         if (choice.rules().strandedFollower(service, node).isPresent()) {
             return Fit.STRANDS_FOLLOWER;
         }
@@ -71,11 +76,13 @@ public final class Ranking {
     /**
      * The members that the failover domain allows, and that are barred or strand a follower. One that only lacks room
      * counts as the latter: room comes and goes with each restart of another service, and is no reason to fail back.
+     * The same goes for a failed start.
      */
     public SortedMap<Integer, Fit> shortcomings() {
         var found = new TreeMap<>(fits);
         found.values().removeIf(fit -> fit.compareTo(Fit.STRANDS_FOLLOWER) > 0);
-        found.replaceAll((node, fit) -> !cluster.isMaintained(node) && choice.rules().lacksOnlyRoom(service, node)
+        found.replaceAll((node, fit) -> fit == Fit.FAILED_BEFORE
+                || !cluster.isMaintained(node) && choice.rules().lacksOnlyRoom(service, node)
                 ? Fit.STRANDS_FOLLOWER : fit);
         return found;
     }
@@ -94,7 +101,8 @@ public final class Ranking {
             return cluster.isMaintained(node) ? bar(node).orElseThrow() : domainWords(node, considered);
         }
         var rules = choice.rules();
-        var against = bar(node).or(() -> rules.strandedFollower(service, node))
+        var against = bar(node).or(() -> rules.failedStart(service, node))
+                .or(() -> rules.strandedFollower(service, node))
                 .or(() -> rules.softRival(service, node)).or(() -> rules.failedRequirement(service, node));
         return !preferred.contains(node) ? against.orElseThrow()
                 : domainWords(node, preferred) + against.map(why -> "; but " + why).orElse("");
@@ -109,9 +117,10 @@ public final class Ranking {
         return sorted(order(byLoad(choice)));
     }
 
-    /** The same by score alone, and of equal ones the last first. RHCS looks for the target of a request so. */
+    /** The same as RHCS orders them for a request: by score, and of equal ones the last first. Failed starts lose. */
     List<Integer> nodesByScore() {
-        return sorted(Comparator.<Integer, Score>comparing(this::score).thenComparing(node -> node).reversed());
+        return sorted(Comparator.<Integer, Boolean>comparing(node -> fit(node) != Fit.FAILED_BEFORE)
+                .thenComparing(this::score).thenComparing(node -> node).reversed());
     }
 
     private List<Integer> sorted(Comparator<Integer> order) {

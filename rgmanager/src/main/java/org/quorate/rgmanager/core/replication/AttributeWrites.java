@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.attribute.Reservations;
+import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -56,7 +57,7 @@ public final class AttributeWrites {
     /** An agent's write; {@code then} hears whether it is delivered, and stored if it lasts forever. */
     void writeForAgent(NodeAttribute attribute, Consumer<Boolean> then) {
         boolean fits = attribute.deleted() || attribute.name().length() + attribute.value().length() <= LONGEST
-                && (table.all().stream().filter(value -> !OrderNames.isOrder(value)).count() < MOST_VALUES
+                && (table.all().stream().filter(value -> !AttributeNames.isOwn(value.name())).count() < MOST_VALUES
                         || table.value(attribute.node(), attribute.name()).isPresent());
         if (fits && !AttributeNames.isOwn(attribute.name())) {
             write(attribute, then);
@@ -84,6 +85,11 @@ public final class AttributeWrites {
                 context.tell(new GroupMessage.SetAttribute(ids, attribute));
             }
         }
+    }
+
+    /** Sends a write for whose end nobody waits. */
+    public void send(NodeAttribute attribute) {
+        write(attribute, _ -> { });
     }
 
     /** Stores a value of the whole cluster, unless the same write is on its way. It is sent even if it changes none. */
@@ -145,8 +151,9 @@ public final class AttributeWrites {
     private void writeAgain() {
         var writes = List.copyOf(undelivered.values());
         undelivered.clear();
-        // The steward of the new epoch stores the orders as they are then.
+        // The steward of the new epoch stores the orders and sightings as they are then.
         writes.stream().filter(write -> !OrderNames.isOrder(write.attribute())
+                        && !(Sightings.isOne(write.attribute()) && write.attribute().forever())
                         && !write.attribute().name().equals(OrderView.WITNESSES))
                 .forEach(write -> write(write.attribute(), write.then()));
     }
@@ -167,8 +174,12 @@ public final class AttributeWrites {
         }
     }
 
-    private boolean apply(NodeAttribute attribute) {
+    /** Changes this member's table, and returns whether that has taken the value. */
+    public boolean apply(NodeAttribute attribute) {
         context.nodesChanged();
+        if (Sightings.isOne(attribute)) {
+            context.touchWithRelatives(Sightings.serviceOf(attribute.name()));
+        }
         OrderNames.serviceOf(attribute.name()).ifPresent(context.changes()::touch);
         if (Reservations.isOne(attribute)) {
             context.changes().touchAll();

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
 
 /** Chooses the nodes of a service that has a number of instances. An instance that works is never moved. */
@@ -37,7 +38,9 @@ record InstanceChoice(Instances instances, Setbacks starts) {
             return best(candidates, limit - staying, Comparator.<Integer, Boolean>comparing(stopping::contains)
                     .thenComparing(node -> node == preferred).thenComparing(node -> -starts.count(node))
                     .thenComparing(node -> instances.fault(node).isEmpty()).thenComparing(data::indexOf)
-                    .thenComparing(this::wasPrimaryWithData));
+                    .thenComparing(this::wasPrimaryWithData)
+                    .thenComparing(node -> new SightingRules(context(), instances.on(node)).failedStart(node)
+                            .isEmpty()));
         }).orElse(candidates);
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wire.internal.DecisionKind;
@@ -49,7 +50,9 @@ final class Checking {
 
     RequestStep check() {
         var record = context.record();
-        if (record.frozen() || record.owner() != context.self()) {
+        // A service that was moved by hand has not failed.
+        if (record.frozen() || record.owner() != context.self() || !context.cluster().locked()
+                && new SightingRules(context.cluster(), context.name()).adopter().isPresent()) {
             return Answer.done();
         }
         if (record.is(MIGRATING)) {

@@ -20,6 +20,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
@@ -92,7 +93,8 @@ public final class RequestPlans {
      */
     public RequestStep restartResource(ServiceName service, Optional<TreeNode> running, String path) {
         var context = new ServiceContext(service, cluster);
-        return unlessRunningHere(context).<RequestStep>map(refusal -> refusal)
+        return unlessRunningHere(context).or(() -> new SightingRules(cluster, service).againstResourceStarts()
+                        .map(why -> Answer.because(ServiceResult.FAILURE, why))).<RequestStep>map(refusal -> refusal)
                 .orElseGet(() -> new RestartingResource(context).restart(running, path));
     }
 

@@ -16,6 +16,8 @@ public final class AgentExit {
     public static final int PROMOTED = 8;
     /** The check of a promoted resource: it has failed. */
     public static final int PROMOTED_FAILED = 9;
+    /** The action {@code probe}: the resource is in use, but not as configured. */
+    public static final int MISPLACED = 160;
     /** It works, but not as it should; OCF 1.1. */
     public static final int DEGRADED = 190;
     /** The same of a promoted resource. */
@@ -36,6 +38,11 @@ public final class AgentExit {
             return code == PROMOTED_FAILED ? "promoted and failed" : "promoted";
         }
         return code >= 0 && code < TEXTS.size() ? TEXTS.get(code) : "unspecified";
+    }
+
+    /** Whether the agent, or the shell that runs it, says that it cannot operate the resource on this node. */
+    public static boolean isUnusable(int code) {
+        return code >= 2 && code <= NOT_CONFIGURED || code == 126 || code == 127;
     }
 
     /** Whether a check with this result says that the resource is promoted. */

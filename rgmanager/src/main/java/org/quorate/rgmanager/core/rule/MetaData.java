@@ -59,7 +59,8 @@ final class MetaData {
         return Optional.of(new ResourceRule(type, agent, parameters, actions(),
                 children(special), Math.max(maxInstances, 0),
                 unlessZero.test("init_on_add"), unlessZero.test("destroy_on_delete"), AgentApi.RGMANAGER,
-                List.of(), Optional.empty(), Optional.empty(), noOp));
+                List.of(), Optional.empty(), Optional.empty(), noOp,
+                attributes.attribute("probe").filter("1"::equals).isPresent()));
     }
 
     private static ParameterRule parameter(ConfigPath element) {

@@ -30,10 +30,12 @@ import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tracking.NodeLoads;
 import org.quorate.rgmanager.core.tracking.ServiceChanges;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Sighting;
 
 /** The state that all parts of the core share, and the effects of the current event. */
 public final class CoreContext implements MasterView {
@@ -55,6 +57,7 @@ public final class CoreContext implements MasterView {
     /** {@link #usedCapacity} of the nodes that it was asked for; cleared when a service with needs changes. */
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
     private final LocalUnits units = new LocalUnits(this);
+    private final LocalFindings findings = new LocalFindings();
     /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
     private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
     /** The effects of the current event, in order; empty between events. */
@@ -184,6 +187,11 @@ public final class CoreContext implements MasterView {
         return parts;
     }
 
+    /** Whether the owner may start single resources of a service: it has their locks, and none has a stray copy. */
+    public boolean mayStartResources(ServiceName service, ServiceConfiguration by) {
+        return parts.has(service, by) && new SightingRules(this, service).againstResourceStarts().isEmpty();
+    }
+
     public RunningAgents calls() {
         return calls;
     }
@@ -216,6 +224,15 @@ public final class CoreContext implements MasterView {
     /** Whether the steward, which would release the services of a hands-off node, has seen it switched off. */
     public boolean isSwitchedOff(int node) {
         return !members.isMember(node) && attribute(members.steward(), AttributeNames.sawOff(node)).isPresent();
+    }
+
+    @Override
+    public List<Sighting> sightings(ServiceName unit) {
+        return attributes.sightings().of(unit);
+    }
+
+    public LocalFindings findings() {
+        return findings;
     }
 
     public LocalUnits units() {

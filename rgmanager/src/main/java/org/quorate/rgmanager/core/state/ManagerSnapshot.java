@@ -14,9 +14,11 @@ import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
+import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.wire.internal.Sighting;
 
 /**
  * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent.
@@ -38,6 +40,10 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 context.silent().stream().filter(node -> !context.isSwitchedOff(node)).toList(), context.victims(),
                 context.records().locked(), context.records().all(),
                 attributesOf(context), context.attributes().isComplete());
+    }
+
+    public Stream<Sighting> sightings() {
+        return attributes.stream().flatMap(one -> Sightings.parse(one.name(), one.value()).stream());
     }
 
     /** The same without the records of services that none of these configurations has and that no node holds. */
@@ -75,12 +81,13 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
             replicated.promoted(service).forEach(resource -> scores.add(AttributeNames.score(resource)));
         }
         var kept = new ArrayList<NodeAttribute>();
+        context.attributes().sightings().all().forEach(seen -> kept.add(Sightings.attribute(seen.withoutOutput())));
         for (var one : context.attributes().all()) {
             if (OrderNames.isOrder(one)) {
                 context.order(one.name())
                         .ifPresent(value -> kept.add(NodeAttribute.of(0, one.name(), false, Optional.of(value))));
-            } else if (one.name().equals(OrderView.WITNESSES)) {
-                // The nodes of a prediction have other starts, and only the orders in force are kept.
+            } else if (one.name().equals(OrderView.WITNESSES) || Sightings.isOne(one)) {
+                // The nodes of a prediction have other starts, and only the orders and sightings in force are kept.
                 continue;
             } else if (scores.contains(one.name()) && Promotion.isScore(one.value())
                     || AttributeNames.outdatedUnit(one.name()).isPresent()

@@ -342,6 +342,12 @@ public final class PartLocks {
                 entries.containsKey(part) && entries.get(part).protects(service, by.isExclusive(part)));
     }
 
+    /** Whether a service of this node has a part, other than as one of those to which a configuration gives it. */
+    public boolean isInUse(Part part, ServiceConfiguration by) {
+        var entry = entries.get(part);
+        return entry != null && !entry.users.isEmpty() && !(entry.shared && by.isShared(part));
+    }
+
     /** Whether any service of this node has the lock of a resource. */
     public boolean holdsAny() {
         return entries.values().stream().anyMatch(entry -> !entry.users.isEmpty());

@@ -30,6 +30,12 @@ public sealed interface WalkStep {
     record RunAgent(String node, String agent, String type, String name, String operation, List<String> arguments,
             int depth, Map<String, String> environment, Duration timeout, Optional<String> pidFile)
             implements WalkStep {
+        /** The action of the suite's agents that looks for a resource, whoever has started it. */
+        public static final String PROBE = "probe";
+        /** Set in the environment of a call for a resource that the cluster need not have started. */
+        private static final String PROBE_VARIABLE = "QUORATE_PROBE";
+        private static final Duration LONGEST_PROBE = Duration.ofSeconds(20);
+
         public RunAgent {
             arguments = List.copyOf(arguments);
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
@@ -56,6 +62,23 @@ public sealed interface WalkStep {
         static Optional<RunAgent> probe(TreeNode node) {
             return node.resource().action("status", 0).map(check ->
                     call(node, new ActionRule(check.name(), 0, check.timeout(), Duration.ZERO, check.meant())));
+        }
+
+        /** The call that tells whether a resource is active: its agent's own probe, or else a single check. */
+        public static Optional<RunAgent> search(TreeNode node) {
+            return node.resource().action("status", 0).map(check -> check.limit(node.enforceTimeouts()))
+                    .map(limit -> limit.isZero() || limit.compareTo(LONGEST_PROBE) > 0 ? LONGEST_PROBE : limit)
+                    .map(limit -> call(node, new ActionRule(node.resource().rule().probes() ? PROBE : "status", 0,
+                            limit, Duration.ZERO, true)));
+        }
+
+        /** The same call, marked so that "not running" is logged as no error, and no process is watched. */
+        public RunAgent asProbe() {
+            return with(PROBE_VARIABLE, "1");
+        }
+
+        public boolean isProbe() {
+            return environment.containsKey(PROBE_VARIABLE);
         }
 
         private static RunAgent call(TreeNode node, ActionRule action, String... arguments) {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 
@@ -40,7 +41,9 @@ public final class StartBlocker {
             return reserved;
         }
         if (record.is(STARTED)) {
-            return context.parts().awaited(service).flatMap(part -> whyNot(part, true));
+            return context.parts().awaited(service).flatMap(part -> whyNot(part, true))
+                    .or(() -> new SightingRules(context, service).againstGrowth()
+                            .map(why -> "an administrator: " + why));
         }
         return context.configuration().parts(service).stream().flatMap(part -> whyNot(part, false).stream()).findFirst()
                 .or(this::whyNotFenced);

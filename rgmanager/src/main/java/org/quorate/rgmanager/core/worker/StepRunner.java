@@ -89,6 +89,10 @@ final class StepRunner {
         context.changes().touchWorker(service);
     }
 
+    String cause() {
+        return cause;
+    }
+
     boolean isFree() {
         return waiting instanceof WaitCondition.Nothing;
     }
@@ -241,7 +245,7 @@ final class StepRunner {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         boolean startsSome = operation == Operation.CONDITIONAL_START || operation == Operation.CONVALESCE;
-        if (startsSome && !context.parts().has(service, configuration.get())) {
+        if (startsSome && !context.mayStartResources(service, configuration.get())) {
             // A repair would also start what an update has added, and another node may still have that.
             return Optional.of(then.apply(Outcome.NOTHING));
         }

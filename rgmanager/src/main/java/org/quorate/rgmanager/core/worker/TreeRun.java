@@ -10,9 +10,11 @@ import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.TreeWalk;
 import org.quorate.rgmanager.core.walk.WalkStep;
@@ -42,6 +44,8 @@ final class TreeRun {
     private Optional<RunAgent> running = Optional.empty();
     /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
     private boolean heldUp;
+    /** The start that waits for the running call to tell whether its resource is still active. */
+    private Optional<RunAgent> adopting = Optional.empty();
 
     private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {
         this.service = service;
@@ -94,6 +98,9 @@ final class TreeRun {
 
     /** Goes on after an agent; the result if that was all. */
     Optional<Outcome> agentEnded(AgentEnded told) {
+        if (adopting.isPresent()) {
+            return adoptOrStart(adopting.get(), told);
+        }
         var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
             // It says nothing about the resource, which is checked again if it stays.
@@ -110,6 +117,33 @@ final class TreeRun {
                     .ifPresent(context::put);
         }
         return advance(walk.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
+    }
+
+    private Optional<Outcome> adoptOrStart(RunAgent start, AgentEnded searched) {
+        adopting = Optional.empty();
+        if (searched.exitCode() != 0) {
+            run(start);
+            return Optional.empty();
+        }
+        new Decisions(context).tell(service, "adopt " + start.type() + ":" + start.name() + " on "
+                + context.nameOf(context.self()), "it is active already");
+        return advance(walk.on(new OperationEnded(start.node(), 0), context.now()));
+    }
+
+    /** The call that confirms what a probe has found, if this is the start of such a resource. */
+    private Optional<RunAgent> searchBefore(RunAgent agent) {
+        return configuration.root(service)
+                .filter(_ -> agent.operation().equals("start") && context.findings().takeActive(service, agent.node()))
+                .stream().flatMap(TreeNode::subtree).filter(use -> use.path().equals(agent.node())).findFirst()
+                .flatMap(RunAgent::search);
+    }
+
+    private void run(RunAgent agent) {
+        running = Optional.of(agent);
+        boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
+        var place = repairs ? AgentPriority.RECOVERY : priority;
+        unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
+                () -> context.calls().begin(service, agent, place, ticket));
     }
 
     private static String failure(RunAgent agent, AgentEnded ended) {
@@ -192,19 +226,17 @@ final class TreeRun {
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
                     step = walk.on(new OperationEnded(agent.node(), answer), context.now());
                 }
-                // An agent's own repair may start the resource, which needs its lock.
+                // An agent's own repair may start the resource, which needs its lock and no stray copy.
                 case RunAgent agent when isCheck() && !ActionRule.hasDepths(agent.operation())
                         && !configuration.partsOf(agent.node()).isEmpty()
-                        && !context.parts().has(service, configuration) ->
+                        && !context.mayStartResources(service, configuration) ->
                     step = walk.on(new OperationEnded(agent.node(), 1), context.now());
                 case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) ->
                         step = walk.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
-                    running = Optional.of(agent);
-                    boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
-                    var place = repairs ? AgentPriority.RECOVERY : priority;
-                    unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
-                            () -> context.calls().begin(service, agent, place, ticket));
+                    var search = searchBefore(agent);
+                    adopting = search.map(_ -> agent);
+                    run(search.orElse(agent));
                     return Optional.empty();
                 }
                 case Announce(var line) -> {

@@ -7,6 +7,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.AgentPriority;
@@ -89,12 +90,14 @@ record UnitCalls(ServiceName name, ReplicatedServices.Unit unit, ServiceConfigur
                 .filter(use -> use.resource().type().equals(call.type()) && use.resource().name().equals(call.name()))
                 .filter(use -> use.footprint().mayRun()).findFirst();
         int code = ended.exitCode();
-        if (promotion.isPresent() && AgentExit.isPromoted(code)) {
+        // A role that was changed by hand is no failure while a plan is about to adopt it.
+        var adopter = new SightingRules(context, unit.service()).adopter();
+        if ((promotion.isPresent() || adopter.equals(Optional.of(context.self()))) && AgentExit.isPromoted(code)) {
             return code == AgentExit.PROMOTED_FAILED ? with(ended, 1, ended.output()) : with(ended, 0, "");
         }
         boolean replica = code == 0 || code == AgentExit.DEGRADED;
-        return replica && promotion.filter(TreeNode::inUse).isPresent() ? with(ended, 1, "it is not promoted any more")
-                : ended;
+        return replica && promotion.filter(TreeNode::inUse).isPresent() && adopter.isEmpty()
+                ? with(ended, 1, "it is not promoted any more") : ended;
     }
 
     private static AgentEnded with(AgentEnded ended, int code, String output) {

@@ -8,6 +8,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
 
 /** The duties of a worker that has no job: the locks follow the record, and what runs here is completed and checked. */
@@ -89,7 +90,8 @@ final class Upkeep {
     /** Of what runs here and was not started by this manager, or has grown since, not all need be locked yet. */
     private void takeParts() {
         boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
-        if (complete && growing && !context.reconfiguring(service) && !record().frozen()) {
+        if (complete && growing && !context.reconfiguring(service) && !record().frozen()
+                && new SightingRules(context, service).againstGrowth().isEmpty()) {
             growing = false;
             worker.accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
         }

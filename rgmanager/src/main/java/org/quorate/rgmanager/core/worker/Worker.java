@@ -137,6 +137,11 @@ public final class Worker {
                 + (arrival().isHeld() ? ", may have migrated here" : "");
     }
 
+    /** The reason for the current step, such as the agent's error after a failed start. */
+    public String cause() {
+        return runner.cause();
+    }
+
     public boolean isIdle() {
         boolean free = runner.isFree() || runner.waiting() instanceof WaitCondition.BetweenJobs;
         return free && queue.isEmpty();

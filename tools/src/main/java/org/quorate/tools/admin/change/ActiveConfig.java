@@ -71,6 +71,7 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
 
     /** The effect of orders, as the daemons' own rules predict it. */
     public Effect effectOf(List<Plan.Step> orders) {
+        new Probing(paths).before(orders);
         return Effect.of(predictor().preview(new Plan(new byte[0], orders)), config);
     }
 

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.whatif.WhatIfOptions;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
@@ -38,7 +40,8 @@ public final class CheckCommand implements Callable<Integer> {
             description = "How long each daemon may take to answer; ${DEFAULT-VALUE} by default.")
     private int seconds;
 
-    @Option(names = "--now", description = "First have every member test the fence devices; needs root.")
+    @Option(names = "--now",
+            description = "First have every member test fence devices and probe services; needs root.")
     private boolean now;
 
     @CommandLine.Mixin
@@ -53,13 +56,15 @@ public final class CheckCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(spec.commandLine(), "the timeout must be at least 1 second");
         }
         var untested = now ? testFencing(Paths.ofSystem()) : Map.<String, String>of();
+        var unprobed = now ? new Probing(Paths.ofSystem()).all() : Optional.<String>empty();
         if (whatIf.isAsked()) {
+            unprobed.ifPresent(why -> spec.commandLine().getErr().println("quorate check: nothing was probed: " + why));
             untested.forEach((node, why) -> spec.commandLine().getErr().println("quorate check: " + node
                     + " has not tested the fence devices: " + why));
             return whatIf.run(spec.commandLine().getOut(), json, verbose, Duration.ofSeconds(seconds));
         }
         var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis())
-                .without(untested);
+                .without(untested).unprobed(unprobed);
         spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));
         spec.commandLine().getOut().flush();
         return report.exitStatus();

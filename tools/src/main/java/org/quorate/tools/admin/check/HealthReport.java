@@ -64,6 +64,10 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         return new HealthReport(status, health.untested(untested), nowMs);
     }
 
+    HealthReport unprobed(Optional<String> why) {
+        return new HealthReport(status, health.unprobed(why), nowMs);
+    }
+
     private static HealthReport unread(String why, long nowMs) {
         return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
     }

@@ -1,0 +1,28 @@
+package org.quorate.rgmanager.core.agreement;
+
+/** The occasion of a probe. */
+public enum ProbePurpose {
+    /** An order that hands a service to the cluster. */
+    ORDER,
+    /** The end of a pause. Only this looks at what a paused owner or instance runs. */
+    RESUME,
+    /** An update that adds resources. */
+    UPDATE,
+    /** A look for which nobody is there to settle a doubt, so a probe that hangs blocks nothing. */
+    SURVEY,
+    /** The regular look at the resources whose agents have the action {@code probe}. */
+    ROUTINE,
+    /** A status check of resources that cannot be active here, which shows whether their agents ever say so. */
+    CALIBRATION,
+    /** The same so late that somebody may have started them by hand. */
+    LATE_CALIBRATION;
+
+    /** Whether the cluster is about to take charge. */
+    public boolean takesCharge() {
+        return this == ORDER || this == RESUME || this == UPDATE;
+    }
+
+    public boolean calibrates() {
+        return this == CALIBRATION || this == LATE_CALIBRATION;
+    }
+}

@@ -1,0 +1,121 @@
+package org.quorate.rgmanager.core.attribute;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.wire.internal.Sighting;
+
+/**
+ * The {@link Sighting}s in a table of attributes: at most one result of a probe and one failed start for each service
+ * and node. They are values of the whole cluster, so that they outlast their node's membership. As with an order, the
+ * passing value is later than the stored one, and an empty one withdraws it.
+ */
+public final class Sightings {
+    private static final String PREFIX = "#seen-";
+    /** Format 1: kind, since, version, the URL-encoded resource, and the agent's output. */
+    private static final Pattern VALUE = Pattern.compile("1 (" + Stream.of(Sighting.Kind.values()).map(Enum::name)
+            .collect(Collectors.joining("|")) + ") (\\d{1,18}) (-?\\d{1,10}) (\\S*) (.*)", Pattern.DOTALL);
+
+    private final AttributeTable table;
+    /** By service and the attribute's name; follows the table, and has no empty entry. */
+    private final SortedMap<ServiceName, SortedMap<String, Sighting>> byService = new TreeMap<>();
+    /** The attributes that were written since {@link #takeChanged}. */
+    private final SortedSet<String> changed = new TreeSet<>();
+
+    Sightings(AttributeTable table) {
+        this.table = table;
+    }
+
+    public static boolean isOne(NodeAttribute value) {
+        return value.node() == 0 && value.name().startsWith(PREFIX);
+    }
+
+    /** The service that one of these attributes is about. */
+    public static ServiceName serviceOf(String name) {
+        return new ServiceName(name.split("-", 4)[3]);
+    }
+
+    /** The passing value that holds a sighting. */
+    public static NodeAttribute attribute(Sighting seen) {
+        return passing(seen, "1 " + seen.kind() + " " + seen.since() + " " + seen.version() + " "
+                + URLEncoder.encode(seen.resource(), StandardCharsets.UTF_8) + " " + seen.output());
+    }
+
+    /** The passing value that withdraws it. */
+    public static NodeAttribute withdrawal(Sighting seen) {
+        return passing(seen, "");
+    }
+
+    private static NodeAttribute passing(Sighting seen, String value) {
+        return NodeAttribute.of(0, PREFIX + (seen.is(Sighting.Kind.START_FAILED) ? "start-" : "probe-") + seen.node()
+                + "-" + seen.service(), false, Optional.of(value));
+    }
+
+    /** The sighting that an attribute holds, if any. */
+    public static Optional<Sighting> parse(String name, String value) {
+        return Optional.of(name).filter(_ -> name.startsWith(PREFIX)).map(_ -> VALUE.matcher(value))
+                .filter(Matcher::matches).map(fields -> new Sighting(serviceOf(name),
+                        Integer.parseInt(name.split("-", 4)[2]), Sighting.Kind.valueOf(fields.group(1)),
+                        URLDecoder.decode(fields.group(4), StandardCharsets.UTF_8), Long.parseLong(fields.group(2)),
+                        Integer.parseInt(fields.group(3)), fields.group(5)));
+    }
+
+    /** Any value of the table may have changed. */
+    void reread() {
+        byService.clear();
+        table.all().forEach(this::written);
+    }
+
+    void written(NodeAttribute value) {
+        if (isOne(value)) {
+            var service = serviceOf(value.name());
+            byService.computeIfAbsent(service, _ -> new TreeMap<>())
+                    .compute(value.name(), (name, _) -> current(name).orElse(null));
+            byService.remove(service, Collections.emptySortedMap());
+            changed.add(value.name());
+        }
+    }
+
+    private Optional<Sighting> current(String name) {
+        return table.value(0, name).flatMap(value -> parse(name, value));
+    }
+
+    public List<Sighting> of(ServiceName service) {
+        var found = byService.get(service);
+        return found == null ? List.of() : List.copyOf(found.values());
+    }
+
+    public List<Sighting> all() {
+        return byService.values().stream().flatMap(ofOne -> ofOne.values().stream()).toList();
+    }
+
+    public boolean hasChanged() {
+        return !changed.isEmpty();
+    }
+
+    /** The names of the attributes that were written since the last call. */
+    public List<String> takeChanged() {
+        var taken = List.copyOf(changed);
+        changed.clear();
+        return taken;
+    }
+
+    /** The write that the disks need for an attribute. Only stray copies and failed starts outlast a cold start. */
+    public Optional<NodeAttribute> toStore(String name) {
+        return Optional.of(NodeAttribute.of(0, name, true, current(name)
+                .filter(seen -> seen.kind().isStray() || seen.is(Sighting.Kind.START_FAILED))
+                .map(seen -> attribute(seen).value()))).filter(write -> !table.has(write));
+    }
+}

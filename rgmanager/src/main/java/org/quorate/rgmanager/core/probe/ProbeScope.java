@@ -1,0 +1,65 @@
+package org.quorate.rgmanager.core.probe;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.wire.internal.Sighting;
+
+/** The resources of one service that this node probes, by one configuration. */
+record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName service, ProbePurpose purpose) {
+    /** The resources that only one node may have. Several nodes may run what cluster.conf gives to several services. */
+    Stream<TreeNode> unshared() {
+        return by.root(service).stream().flatMap(TreeNode::subtree)
+                .filter(use -> !by.partsOf(use.path()).stream().allMatch(by::isShared));
+    }
+
+    /** Those resources, and the ones that can be promoted. */
+    Stream<TreeNode> candidates() {
+        return Stream.concat(unshared(), by.root(instance()).stream().flatMap(TreeNode::subtree)
+                .filter(use -> use.role() == Role.REPLICA));
+    }
+
+    ServiceName instance() {
+        return ReplicatedServices.instance(service, context.self());
+    }
+
+    boolean isHeldHere() {
+        return context.record(service).holder() == context.self();
+    }
+
+    Optional<Sighting> standing() {
+        return new SightingRules(context, service).probedOn(context.self());
+    }
+
+    /** Whether a candidate is probed now. Locks and status checks already cover what the cluster runs here. */
+    boolean includes(TreeNode use) {
+        if (use.role() == Role.REPLICA) {
+            return includesRole();
+        }
+        return includesOwn(service) || by.partsOf(use.path()).stream()
+                .noneMatch(part -> context.parts().isInUse(part, by));
+    }
+
+    /** An update stops a new instance before it starts it, so its role does not matter. */
+    boolean includesRole() {
+        return purpose != ProbePurpose.UPDATE
+                && (context.record(instance()).holder() != context.self() || includesOwn(instance()));
+    }
+
+    /** Whether the probe looks at a unit that the records give to this node. */
+    boolean includesOwn(ServiceName unit) {
+        var record = context.record(unit);
+        return record.is(STARTED) && record.owner() == context.self() && (record.frozen()
+                ? purpose == ProbePurpose.RESUME
+                : standing().filter(seen -> seen.is(Sighting.Kind.VACATED, Sighting.Kind.PROMOTED)).isPresent());
+    }
+}

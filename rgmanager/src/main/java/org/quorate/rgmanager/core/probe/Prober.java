@@ -1,0 +1,215 @@
+package org.quorate.rgmanager.core.probe;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.AgentPriority;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.walk.WalkStep;
+import org.quorate.rgmanager.core.worker.PlanVariables;
+import org.quorate.rgmanager.core.worker.Workers;
+
+/** Runs this node's probes, one at a time for each service. They run beside the workers, and hold up none. */
+final class Prober {
+    private final CoreContext context;
+    private final Workers workers;
+    private final SightingWrites writes;
+    private final Credibility credibility = new Credibility();
+    /** The probes of each service, by the name under which they call agents. The first runs; no entry is empty. */
+    private final SortedMap<ServiceName, Deque<Run>> runs = new TreeMap<>();
+    /** The newest configuration that this node has read; it may not be in use yet. */
+    private ServiceConfiguration newest;
+
+    /** One probe of one service. */
+    private static final class Run {
+        private final ProbeScope scope;
+        /** Those who wait for the readings. */
+        private final List<Consumer<List<Reading>>> waiting = new ArrayList<>();
+        /** The resources without a reading; the first is being probed. */
+        private final Deque<TreeNode> left = new ArrayDeque<>();
+        /** The results since the probe last began. */
+        private final List<Reading> readings = new ArrayList<>();
+        /** The version of the service's record when the probe last began. */
+        private long version;
+        /** Whether its call has been cancelled, so that it has no result. */
+        private boolean abandoned;
+
+        Run(ProbeScope scope) {
+            this.scope = scope;
+        }
+    }
+
+    Prober(CoreContext context, Workers workers, SightingWrites writes) {
+        this.context = context;
+        this.workers = workers;
+        this.writes = writes;
+        newest = context.configuration();
+    }
+
+    Credibility credibility() {
+        return credibility;
+    }
+
+    ServiceConfiguration newest() {
+        return newest;
+    }
+
+    void offered(ServiceConfiguration next) {
+        newest = next.version() < newest.version() ? newest : next;
+    }
+
+    ProbeScope scope(ServiceName service, ProbePurpose purpose) {
+        return new ProbeScope(context, newest, service, purpose);
+    }
+
+    /** The resources that a probe would look at. */
+    List<TreeNode> resources(ProbeScope scope) {
+        return scope.candidates().filter(use -> switch (scope.purpose()) {
+            case ORDER, RESUME, UPDATE, SURVEY -> true;
+            // A program that outlived its stop by a moment has made its script look like one that always succeeds.
+            case ROUTINE -> use.resource().rule().probes() || credibility.isAlwaysActive(use);
+            case CALIBRATION, LATE_CALIBRATION -> credibility.needsCalibration(use);
+        }).filter(use -> isToProbe(scope, use)).toList();
+    }
+
+    private boolean isToProbe(ProbeScope scope, TreeNode use) {
+        return scope.includes(use) && use.resource().action("status", 0).isPresent()
+                && workers.find(scope.service()).filter(worker -> worker.arrival().isHeld()).isEmpty();
+    }
+
+    boolean isProbing(ServiceName service) {
+        return runs.containsKey(Probes.caller(service));
+    }
+
+    void probe(ServiceName service, ProbePurpose purpose) {
+        probe(service, purpose, _ -> { });
+    }
+
+    /** Probes a service and publishes the result. A probe that has begun is too old to count as this one. */
+    void probe(ServiceName service, ProbePurpose purpose, Consumer<List<Reading>> then) {
+        if (!mayProbe()) {
+            return;
+        }
+        var queue = runs.computeIfAbsent(Probes.caller(service), _ -> new ArrayDeque<>());
+        var scope = scope(service, purpose);
+        var run = queue.stream().skip(1).filter(other -> other.scope.equals(scope)).findFirst().orElseGet(() -> {
+            queue.add(new Run(scope));
+            return queue.getLast();
+        });
+        run.waiting.add(then);
+        if (queue.size() == 1) {
+            begin(run);
+        }
+    }
+
+    /** Whether a result could be published. */
+    boolean mayProbe() {
+        return context.quorate() && context.members().takesPart() && !context.ending();
+    }
+
+    /** Ends all probes, so that none outlives this manager or holds up the stop of an instance. */
+    void abandon() {
+        runs.forEach((caller, queue) -> {
+            var first = queue.element();
+            queue.removeIf(run -> run != first);
+            if (!first.abandoned && !context.calls().withdraw(caller)) {
+                context.put(new ServicesEffect.EndTheAgent(caller));
+            }
+            first.abandoned = true;
+        });
+    }
+
+    private void begin(Run run) {
+        run.version = context.records().version(run.scope.service());
+        run.readings.clear();
+        run.left.addAll(resources(run.scope));
+        next(run);
+    }
+
+    private void next(Run run) {
+        if (run.left.isEmpty()) {
+            end(run);
+            return;
+        }
+        var scope = run.scope;
+        var call = WalkStep.RunAgent.search(run.left.element()).orElseThrow().asProbe();
+        var caller = Probes.caller(scope.service());
+        if (run.left.element().role() == Role.REPLICA) {
+            context.calls().beginFor(scope.instance(), caller, new PlanVariables(scope.by(), scope.service(),
+                    context.self()).withSiblings(call), AgentPriority.RECOVERY, context.calls().ticket());
+        } else {
+            context.calls().begin(caller, call, AgentPriority.CLEANUP, context.calls().ticket());
+        }
+    }
+
+    /** Takes the end of an agent call if it was a probe, and returns whether it was. */
+    boolean agentEnded(AgentEnded ended) {
+        var queue = runs.get(ended.service());
+        if (queue == null) {
+            return false;
+        }
+        var run = queue.element();
+        if (run.abandoned) {
+            makeWay(ended.service());
+        } else {
+            run.readings.add(Reading.of(run.left.remove(), ended));
+            next(run);
+        }
+        return true;
+    }
+
+    private void end(Run run) {
+        var scope = run.scope;
+        var record = context.record(scope.service());
+        // The cluster itself may have started or stopped something here meanwhile.
+        if (run.version != context.records().version(scope.service())
+                && (record.holder() == context.self() || record.lastOwner() == context.self())) {
+            begin(run);
+            return;
+        }
+        run.readings.removeIf(reading -> !isToProbe(scope, reading.use()));
+        run.readings.forEach(reading ->
+                credibility.learn(reading, scope.purpose(), record.is(STARTED) && !scope.isHeldHere()));
+        conclude(new ProbeResult(scope, credibility, run.readings));
+        makeWay(Probes.caller(scope.service()));
+        run.waiting.forEach(then -> then.accept(run.readings));
+    }
+
+    private void makeWay(ServiceName caller) {
+        var queue = runs.get(caller);
+        queue.remove();
+        if (queue.isEmpty()) {
+            runs.remove(caller);
+        } else {
+            begin(queue.element());
+        }
+    }
+
+    private void conclude(ProbeResult result) {
+        var scope = result.scope();
+        if (scope.purpose() == ProbePurpose.ROUTINE) {
+            // It has not looked at all resources.
+            result.sighting().or(scope::standing).ifPresent(_ -> probe(scope.service(), ProbePurpose.SURVEY));
+        } else if (!scope.purpose().calibrates()) {
+            context.findings().active(scope.service(), scope.includesOwn(scope.service()) ? List.of()
+                    : result.active());
+            if (scope.purpose() == ProbePurpose.UPDATE && result.isCertain()) {
+                context.findings().certain(scope.service());
+            }
+            writes.probed(scope.standing(), result.sighting());
+        }
+    }
+}
