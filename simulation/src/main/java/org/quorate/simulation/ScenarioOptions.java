@@ -129,6 +129,11 @@ final class ScenarioOptions {
         select(given, HandsOffScenario::of);
     }
 
+    @Option(names = "--by-hand", description = "Resources are started by hand while services are stopped or paused.")
+    void byHand(boolean given) {
+        select(given, ByHandScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

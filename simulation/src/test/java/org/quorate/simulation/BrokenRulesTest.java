@@ -51,6 +51,13 @@ class BrokenRulesTest {
     }
 
     @Test
+    void withoutProbesTheClusterAddsAnOwnerToWorkByHand() {
+        assertThat(LongStream.range(0, 20).mapToObj(seed -> failure(ByHandScenario.of(seed)
+                .with(site -> site.agents().blindProbes()))).flatMap(Optional::stream).findFirst())
+                .hasValueSatisfying(what -> assertThat(what).startsWith("an owner is added: "));
+    }
+
+    @Test
     void fenceAgentsThatLieLeadToTwoOwners() {
         assertThat(found(NoTwoOwners::new)).startsWith("two owners: ");
     }

@@ -248,6 +248,8 @@ public final class Rgmanager {
         var id = node.machine().id();
         resources.services(id).stream().filter(service -> !isReservedEverywhere(node.site(), id, service))
                 .flatMap(service -> resources.resources(id, service).stream())
+                // A start that gives up beside a copy made by hand has never protected that copy.
+                .filter(one -> !resources.wasStartedByHand(id, one))
                 .filter(one -> !node.site().isShared(one) && node.site().partsOf(one).contains(part))
                 .findFirst().ifPresent(one -> {
                     throw new AssertionError(node.machine() + " releases the lock of " + one + ", which runs there");
