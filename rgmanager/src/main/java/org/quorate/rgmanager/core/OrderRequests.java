@@ -47,7 +47,8 @@ final class OrderRequests {
         switch (order) {
             case ServiceOrder.HandsOn _ when context.configuration().nodes().keySet().stream()
                     .anyMatch(context::isHandsOff) || !context.agreed() ->
-                    afterProbes(client, ProbePurpose.RESUME, context.declared(), order);
+                    afterProbes(client, ProbePurpose.RESUME, context.declared().stream()
+                            .filter(service -> !context.isFrozenByOrder(service)).toList(), order);
             case ServiceOrder.SetManaged(var service, _, boolean managed) when managed && isDeclared(service) ->
                     afterProbes(client, ProbePurpose.ORDER, List.of(service), order);
             default -> carryOut(client, order);
@@ -63,7 +64,8 @@ final class OrderRequests {
     private void probe(long client, ServiceOrder.Probe order) {
         var services = order.services().isEmpty() ? context.declared() : order.services().stream()
                 .filter(this::isDeclared).flatMap(one -> probes.withDependents(one).stream()).distinct().toList();
-        probes.after(order.resuming() ? ProbePurpose.RESUME : ProbePurpose.SURVEY, services, () -> end(client,
+        var purpose = order.resuming() ? ProbePurpose.RESUME_PREVIEW : ProbePurpose.SURVEY;
+        probes.after(purpose, services, () -> end(client,
                 probes.reachAll() ? new Answer(ServiceResult.SUCCESS, 0, "") : new Answer(ServiceResult.WARNING, 0,
                         "probes need quorum, and release 0.5.0 on all members")));
     }

@@ -190,6 +190,7 @@ public final class Services {
             woken.forEach(service -> workers.find(service).ifPresent(Worker::lookAtLock));
         }
         workers.endPauses();
+        leftBehind.look();
         probes.look();
         router.look();
         orderRequests.look();

@@ -15,7 +15,6 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
-import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -35,6 +34,8 @@ final class StartupRecovery {
     private final HandsOffNode handsOff;
     /** Services whose clean-up stop has not ended; the manager does not join before it is empty. */
     private final SortedSet<ServiceName> toClean = new TreeSet<>();
+    /** The services that got no clean-up stop because they seemed paused; empty from the first agreement on. */
+    private final SortedSet<ServiceName> spared = new TreeSet<>();
     /** Services that may run here, and no configuration says how to stop them. */
     private final SortedSet<ServiceName> unknown = new TreeSet<>();
     /** Whether the Began event has arrived; never reset. */
@@ -78,7 +79,9 @@ final class StartupRecovery {
         adopted.stream().filter(service -> !orphans.contains(service)).forEach(handsOff::found);
         // Without their locks, the resources of hands-off services would not be spared by the stop of another service.
         toClean.addAll(left.clean() && handsOff.unlocked().isEmpty() ? context.services() : List.of());
-        toClean.removeIf(this::isPaused);
+        toClean.stream().filter(this::isPaused).forEach(spared::add);
+        toClean.removeAll(spared);
+        left.arrivals().forEach(spared::remove);
         // Of two services with one resource, the older definition has it; the other still waits for it.
         var running = orphans.stream().filter(o -> adopted.contains(o) || left.kept().containsKey(o))
                 .sorted(Comparator.comparingInt(o -> left.kept().getOrDefault(o, context.configuration()).version()))
@@ -95,16 +98,29 @@ final class StartupRecovery {
         if (toClean.isEmpty()) {
             cleaned();
         }
-        for (var service : List.copyOf(toClean)) {
-            workers.of(service).accept(Job.own(INIT, 0, "stopping leftover resources at start-up"));
-        }
+        List.copyOf(toClean).forEach(this::clean);
     }
 
-    /** By the orders on this node's disk. Somebody may run the service by hand, and the resume will probe it. */
+    /** At first by the orders on this node's disk. Somebody may run the service by hand; the resume will probe it. */
     private boolean isPaused(ServiceName unit) {
         var service = context.configuration().replicated().serviceOf(unit);
         return context.isHandsOff(context.self()) || context.attributes().reservations().holder(service).isPresent()
-                || context.order(OrderNames.frozen(service)).filter(OrderNames.YES::equals).isPresent();
+                || context.isFrozenByOrder(service);
+    }
+
+    /** Makes up for the stops that were left out for a pause, if that turns out to have ended long ago. */
+    void look() {
+        while (!spared.isEmpty() && context.agreed()) {
+            var service = spared.removeFirst();
+            if (!isPaused(service) && !workers.of(service).lock().isWanted()
+                    && context.record(service).holder() != context.self()) {
+                clean(service);
+            }
+        }
+    }
+
+    private void clean(ServiceName service) {
+        workers.of(service).accept(Job.own(INIT, 0, "stopping leftover resources at start-up"));
     }
 
     /** A primary whose instance is cleaned up has to be stopped with it. */

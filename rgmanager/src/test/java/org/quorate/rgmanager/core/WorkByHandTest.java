@@ -221,6 +221,30 @@ class WorkByHandTest {
     }
 
     @Test
+    void aManagerThatHasMissedTheResumeStopsLeftovers() {
+        boot(service(APP));
+        pause(false, true);
+        world.crashManager(world.node(3));
+        cluster.pass(5);
+        pause(false, false);
+        cluster.startByHand(3, "a", "script:app");
+        world.startManager(world.node(3));
+        cluster.pass(30);
+        assertThat(world.node(3).running).isEmpty();
+    }
+
+    @Test
+    void noRoundIsSentToAManagerOfTheLastRelease() {
+        cluster = new ServiceWorld(central, service(APP));
+        cluster.world.withoutProbes.add(2);
+        cluster.pass(30);
+        cluster.act(DISABLE, "a", 0);
+        cluster.update(service(DISK + APP));
+        assertThat(cluster.act(ENABLE, "a", 0).result()).isEqualTo(SUCCESS);
+        assertThat(cluster.order(new ServiceOrder.Probe(List.of(), false)).why()).contains("release 0.5.0");
+    }
+
+    @Test
     void aStrayDiskIsFoundUnaskedAndHoldsEveryLaterStart() {
         boot(service(DISK + APP));
         cluster.startByHand(3, "a", "fs:disk");

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,6 +70,8 @@ public final class World {
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
     public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
+    /** The nodes whose managers report themselves as of release 0.4.0, and would not understand a probe. */
+    final SortedSet<Integer> withoutProbes = new TreeSet<>();
     /** By node: until when its messages to the managers are held up. */
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
@@ -269,12 +272,20 @@ public final class World {
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
+    private static GroupMessage.Report ofLastRelease(GroupMessage.Report own) {
+        return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
+                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), 3, own.maintained(),
+                own.attributes());
+    }
+
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
     private void send(Node from, long epoch, GroupMessage message) {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        var told = new ServicesEvent.Told(epoch, from.id, message);
+        assert withoutProbes.isEmpty() || !(message instanceof GroupMessage.Probe) : "an unknown message is sent";
+        var told = new ServicesEvent.Told(epoch, from.id, message instanceof GroupMessage.Summary(var rest, var parts)
+                && withoutProbes.contains(from.id) ? new GroupMessage.Summary(ofLastRelease(rest), parts) : message);
         for (Node to : membership.members()) {
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {

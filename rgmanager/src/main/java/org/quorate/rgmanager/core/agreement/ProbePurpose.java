@@ -4,8 +4,10 @@ package org.quorate.rgmanager.core.agreement;
 public enum ProbePurpose {
     /** An order that hands a service to the cluster. */
     ORDER,
-    /** The end of a pause. Only this looks at what a paused owner or instance runs. */
+    /** The end of a pause. It also looks at what a paused owner or instance runs. */
     RESUME,
+    /** The preview of that. It leaves paused instances alone, because their agents act in a check. */
+    RESUME_PREVIEW,
     /** An update that adds resources. */
     UPDATE,
     /** A look for which nobody is there to settle a doubt, so a probe that hangs blocks nothing. */

@@ -78,7 +78,7 @@ final class Prober {
     /** The resources that a probe would look at. */
     List<TreeNode> resources(ProbeScope scope) {
         return scope.candidates().filter(use -> switch (scope.purpose()) {
-            case ORDER, RESUME, UPDATE, SURVEY -> true;
+            case ORDER, RESUME, RESUME_PREVIEW, UPDATE, SURVEY -> true;
             // A program that outlived its stop by a moment has made its script look like one that always succeeds.
             case ROUTINE -> use.resource().rule().probes() || credibility.isAlwaysActive(use);
             case CALIBRATION, LATE_CALIBRATION -> credibility.needsCalibration(use);
