@@ -47,6 +47,7 @@ XML
 }
 
 kind=apache
+programs=${OCF_RESKEY_httpd:-httpd apache2}
 
 validate() {
     instance_folder || return
@@ -57,7 +58,7 @@ validate() {
 
 # What is needed to run it, and is not needed to stop it.
 equipment() {
-    find_program ${OCF_RESKEY_httpd:-httpd apache2} || return "$OCF_ERR_INSTALLED"
+    find_program $programs || return "$OCF_ERR_INSTALLED"
     if [ ! -d "$root" ] || [ ! -r "$config" ]; then
         ocf_log err "server_root=\"$root\" config_file=\"$config\": one of them does not exist"
         return "$OCF_ERR_CONFIGURED"
@@ -161,6 +162,11 @@ configure() {
             show(ARGV[1], 0)
         }' "$config" > "$folder/httpd.conf" &&
         echo "PidFile \"$folder/httpd.pid\"" >> "$folder/httpd.conf"
+}
+
+check_needs() {
+    needs_program $programs
+    needs_file "$root" && needs_file "$config"
 }
 
 start() {

@@ -64,6 +64,7 @@ XML
     mount_actions
     cat <<'XML'
   <special tag="rgmanager">
+    <attributes ready="1"/>
 XML
     mount_children
 }
@@ -171,6 +172,11 @@ note_checked() {
 refuse() {
     ocf_log err "$fault, so several nodes must not mount it; use <fs> to mount it on one node"
     return "$OCF_ERR_GENERIC"
+}
+
+check_needs() {
+    needs_device
+    needs_program blkid
 }
 
 start() {

@@ -84,7 +84,7 @@ XML
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1" probe="1"/>
+    <attributes maxinstances="1" probe="1" ready="1"/>
 XML
     mount_children
 }
@@ -99,6 +99,11 @@ is_ours() {
 
 release() {
     release_nfs
+}
+
+check_needs() {
+    needs_device
+    ! ocf_is_true "${OCF_RESKEY_force_fsck:-}" || needs_program fsck
 }
 
 start() {

@@ -67,7 +67,7 @@ meta_data() {
     <action name="validate-all" timeout="20"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1" probe="1"/>
+    <attributes maxinstances="1" probe="1" ready="1"/>
     <child type="nfsclient" forbid="1"/>
     <child type="nfsexport" forbid="1"/>
   </special>
@@ -233,6 +233,19 @@ link_suffices() {
     has_link "$1" && return 0
     ocf_log err "$1 has no link"
     return 1
+}
+
+check_needs() {
+    needs_program ip && ! brings networks || return
+    # A secondary address has the network of its primary, and the shell is slow to read hundreds of them.
+    listing=$(ip addr show | grep -v -e ' secondary ' -e valid_lft) || cannot_tell
+    read_listing
+    device=${holder:-$device}
+    if [ -z "$device" ]; then
+        report network "no interface that is up is in the network of $address"
+    elif ! link_suffices "$device" 2> /dev/null; then
+        report network "$device, the interface for $address, is down or has no carrier"
+    fi
 }
 
 start() {

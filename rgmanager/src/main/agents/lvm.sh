@@ -52,7 +52,7 @@ meta_data() {
     <action name="validate-all" timeout="30"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1" probe="1"/>
+    <attributes maxinstances="1" probe="1" ready="1"/>
   </special>
 </resource-agent>
 XML
@@ -121,6 +121,17 @@ is_inactive() {
     count_volumes && [ "$active" -eq 0 ]
 }
 
+# is_partial: whether a disk of the group is missing, by the fourth of six letters.
+is_partial() {
+    lvm vgs --noheadings -o vg_attr "$group" 2> /dev/null < /dev/null | tr -d ' ' | grep -qx '...p..'
+}
+
+# import_advice: prints a remedy if only the devices file hides it. vgcreate and vgextend enter a disk on one node only.
+import_advice() {
+    lvm "${kind}s" --noheadings -o vg_attr --readonly --devicesfile '' "$what" 2> /dev/null < /dev/null | tr -d ' ' |
+        grep -qx '...-..' && printf %s " (LVM's devices file lacks a disk; run vgimportdevices $group)"
+}
+
 # own: our tag instead of all others. Those are names of nodes that had it before us.
 own() {
     for tag in $(tags); do
@@ -155,11 +166,15 @@ forbid_autoactivation() {
         ocf_log err "cannot turn autoactivation off; try ${kind}change --setautoactivation n $what"
         return "$OCF_ERR_GENERIC"
     fi
-    is_excluded_by volume_list || is_excluded_by auto_activation_volume_list || {
+    is_excluded || {
         ocf_log err "every node would activate $what at boot; on all nodes, set volume_list in lvm.conf to the local" \
             "groups only, and rebuild the initramfs"
         return "$OCF_ERR_CONFIGURED"
     }
+}
+
+is_excluded() {
+    is_excluded_by volume_list || is_excluded_by auto_activation_volume_list
 }
 
 # is_excluded_by LIST: whether lvm.conf has that list, and it does not name the resource. It may name the node's tag.
@@ -218,19 +233,31 @@ deactivate() {
     return 1
 }
 
+check_needs() {
+    needs_program lvm && ! brings devices || return
+    limit_lvm
+    [ -n "$volume" ] && thing="logical volume $volume in $group" || thing="volume group $group"
+    found=$(lvm "${kind}s" --noheadings -o "${kind}_name" "$what" 2> /dev/null < /dev/null)
+    [ $? -lt 124 ] || cannot_tell
+    if [ -z "$found" ]; then
+        lacks "$thing$(import_advice)"
+    elif is_partial; then
+        lacks "complete volume group $group$(import_advice)"
+    elif [ -z "$(autoactivation)" ] && ! is_excluded; then
+        lacks "volume_list in lvm.conf that excludes $group"
+    fi
+}
+
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! ask "${kind}_name" | grep -q .; then
-        ocf_log err "$what not found on this node"
+        ocf_log err "$what not found on this node$(import_advice)"
         return "$OCF_ERR_GENERIC"
     fi
-    # The fourth of six letters: a part of the group is missing.
-    case $(lvm vgs --noheadings -o vg_attr "$group" 2> /dev/null < /dev/null | tr -d ' ') in
-        ???p??)
-            ocf_log err "$group lacks a physical volume; restore it, or remove it with vgreduce --removemissing"
-            return "$OCF_ERR_GENERIC"
-            ;;
-    esac
+    if is_partial; then
+        ocf_log err "$group lacks a physical volume; restore it, or remove it with vgreduce --removemissing"
+        return "$OCF_ERR_GENERIC"
+    fi
     forbid_autoactivation || return
     # Another node may have changed it since, and the kernel would go on with its old tables and pool metadata.
     if ! is_tagged && ! is_inactive; then

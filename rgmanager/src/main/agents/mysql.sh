@@ -43,6 +43,7 @@ XML
 }
 
 kind=mysql
+programs='mysqld mariadbd /usr/libexec/mysqld'
 
 validate() {
     instance_folder || return
@@ -50,7 +51,7 @@ validate() {
 }
 
 equipment() {
-    find_program mysqld mariadbd /usr/libexec/mysqld || return "$OCF_ERR_INSTALLED"
+    find_program $programs || return "$OCF_ERR_INSTALLED"
     if [ ! -r "$config" ]; then
         ocf_log err "config_file=\"$config\" cannot be read"
         return "$OCF_ERR_CONFIGURED"
@@ -65,6 +66,13 @@ option() {
             my_print_defaults --defaults-file="$config" mysqld server mariadb mariadbd
         printf '%s\n' ${OCF_RESKEY_mysqld_options:-}
     } | sed -n "s/^--$1=//p" | tail -n 1
+}
+
+check_needs() {
+    needs_program $programs
+    needs_file "$config" && ! is_brought "$config" || config=/dev/null
+    owner=$(option user)
+    [ -z "$owner" ] || needs_user "$owner"
 }
 
 start() {

@@ -52,14 +52,11 @@ validate() {
     instance_folder || return
     config=${OCF_RESKEY_config_file:-/etc/named.conf}
     work=${OCF_RESKEY_named_working_dir:-/var/named}
+    ocf_is_true "${OCF_RESKEY_named_sdb:-}" && program=named_sdb || program=named
 }
 
 equipment() {
-    if ocf_is_true "${OCF_RESKEY_named_sdb:-}"; then
-        find_program named_sdb || return "$OCF_ERR_INSTALLED"
-    else
-        find_program named || return "$OCF_ERR_INSTALLED"
-    fi
+    find_program "$program" || return "$OCF_ERR_INSTALLED"
     if [ ! -r "$config" ] || [ ! -d "$work" ]; then
         ocf_log err "config_file=\"$config\" named_working_dir=\"$work\": one of them does not exist"
         return "$OCF_ERR_CONFIGURED"
@@ -165,6 +162,13 @@ configure() {
             }
             printf "%s %s\n%s%s", head, ours, without(substr(text, 1, at - 2), names), substr(text, at - 1)
         }' "$config" > "$folder/named.conf"
+}
+
+check_needs() {
+    needs_program "$program"
+    needs_file "$config"
+    needs_file "$work"
+    needs_option_user ${OCF_RESKEY_named_options:-}
 }
 
 start() {

@@ -68,6 +68,7 @@ XML
     mount_actions
     cat <<'XML'
   <special tag="rgmanager">
+    <attributes ready="1"/>
     <child type="nfsexport" forbid="1"/>
     <child type="nfsclient" forbid="1"/>
   </special>
@@ -145,6 +146,15 @@ release() {
 
 identify() {
     :
+}
+
+# The kernel can mount without a helper, but then reads no file of credentials, and needs the address of an NFS server.
+check_needs() {
+    case $fstype:,$options in
+        cifs:*,cred*=*) needs_program mount.cifs ;;
+        cifs:* | *,addr=*) needs_program mount ;;
+        *) needs_program "mount.$fstype" ;;
+    esac
 }
 
 start() {

@@ -67,6 +67,9 @@ meta_data() {
     <action name="meta-data" timeout="5"/>
     <action name="validate-all" timeout="30"/>
   </actions>
+  <special tag="rgmanager">
+    <attributes ready="1"/>
+  </special>
 </resource-agent>
 XML
 }
@@ -120,6 +123,10 @@ equipped() {
 # change, so the start records them. Sets started_path, and replaces target.
 recall() {
     { read -r started_path && read -r listed; } 2> /dev/null < "$record" && target=$listed
+}
+
+check_needs() {
+    needs_program exportfs
 }
 
 start() {
@@ -211,5 +218,7 @@ status() {
 
 case ${1:-} in
     recover) prepared recover ;;
+    # Without validate, because it gets no inherited path.
+    ready) answer_ready ;;
     *) dispatch "$@" ;;
 esac

@@ -45,6 +45,7 @@ meta_data() {
     <action name="validate-all" timeout="30"/>
   </actions>
   <special tag="rgmanager">
+    <attributes ready="1"/>
     <child type="nfsexport" forbid="1"/>
     <child type="nfsclient"/>
   </special>
@@ -60,6 +61,10 @@ validate() {
             return "$OCF_ERR_ARGS"
             ;;
     esac
+}
+
+check_needs() {
+    nfs_runs || needs_nfs_server
 }
 
 start() {
@@ -93,5 +98,7 @@ status() {
 
 case ${1:-} in
     recover) prepared recover ;;
+    # Without validate, because it gets no inherited path.
+    ready) answer_ready ;;
     *) dispatch "$@" ;;
 esac

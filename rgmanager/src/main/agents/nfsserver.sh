@@ -55,7 +55,7 @@ meta_data() {
     <action name="validate-all" timeout="30"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1"/>
+    <attributes maxinstances="1" ready="1"/>
     <child type="nfsexport" forbid="1"/>
     <child type="nfsserver" forbid="1"/>
     <child type="nfsclient" start="1" stop="2"/>
@@ -120,6 +120,10 @@ leave_seats() {
 # seated NAME: whether the service's folder is mounted there.
 seated() {
     [ -d "$keep/$1" ] && [ "$seat/$1" -ef "$keep/$1" ]
+}
+
+check_needs() {
+    needs_nfs_server
 }
 
 start() {
@@ -243,5 +247,7 @@ status() {
 
 case ${1:-} in
     recover) prepared recover ;;
+    # Without validate, because it gets no inherited path.
+    ready) answer_ready ;;
     *) dispatch "$@" ;;
 esac

@@ -37,6 +37,7 @@ XML
 }
 
 kind=openldap
+programs='slapd /usr/lib/openldap/slapd /usr/libexec/slapd'
 
 validate() {
     instance_folder || return
@@ -44,7 +45,7 @@ validate() {
 }
 
 equipment() {
-    find_program slapd /usr/lib/openldap/slapd /usr/libexec/slapd || return "$OCF_ERR_INSTALLED"
+    find_program $programs || return "$OCF_ERR_INSTALLED"
     if [ ! -r "$config" ]; then
         ocf_log err "config_file=\"$config\" cannot be read"
         return "$OCF_ERR_CONFIGURED"
@@ -69,6 +70,12 @@ urls() {
         esac
         echo "$url"
     done
+}
+
+check_needs() {
+    needs_program $programs
+    needs_file "$config"
+    needs_option_user ${OCF_RESKEY_slapd_options:-}
 }
 
 start() {

@@ -45,6 +45,9 @@ XML
     <action name="meta-data" timeout="0"/>
     <action name="validate-all" timeout="0"/>
   </actions>
+  <special tag="rgmanager">
+    <attributes ready="1"/>
+  </special>
 </resource-agent>
 XML
 }
@@ -109,6 +112,11 @@ the_helper() {
             mkdir -p "$folder" && echo "$pid $born" > "$pid_file"
     done
 } 2> /dev/null
+
+check_needs() {
+    needs_program smbd
+    needs_file "$config"
+}
 
 start() {
     equipment || return

@@ -32,7 +32,7 @@ meta_data() {
     <action name="validate-all" timeout="10"/>
   </actions>
   <special tag="rgmanager">
-    <attributes probe="1"/>
+    <attributes probe="1" ready="1"/>
   </special>
 </resource-agent>
 XML
@@ -196,6 +196,18 @@ stays_off_at_boot() {
     return 1
 }
 
+check_needs() {
+    find_state promptly 2> /dev/null || {
+        [ $? -eq "$OCF_ERR_INSTALLED" ] || cannot_tell
+        lacks 'running systemd' || return
+    }
+    case $load in
+        loaded) ! find_starter || report boot "${link:-${parent:-$unit}}" ;;
+        not-found) lacks "unit $unit" ;;
+        *) lacks "unit $unit that can be started ($load)" ;;
+    esac
+}
+
 start() {
     find_state || return
     if [ "$load" != loaded ]; then
@@ -315,5 +327,6 @@ probe() {
 
 command -v systemctl > /dev/null || case ${1:-} in
     probe) exit "$OCF_NOT_RUNNING" ;;
+    ready) lacks 'program systemctl' || exit "$OCF_ERR_INSTALLED" ;;
 esac
 dispatch "$@"

@@ -35,18 +35,22 @@ validate() {
     config=${OCF_RESKEY_config_file:-/etc/tomcat6/tomcat6.conf}
 }
 
-# equipment: also sets home, base and owner, from the variables of the configuration file.
-equipment() {
-    if [ ! -r "$config" ]; then
-        ocf_log err "config_file=\"$config\" cannot be read"
-        return "$OCF_ERR_CONFIGURED"
-    fi
+# read_settings: sets home, base and owner, from the variables of the configuration file.
+read_settings() {
     set -a
     . "$config"
     set +a
     base=${CATALINA_BASE:-${CATALINA_HOME:-}}
     home=${CATALINA_HOME:-$base}
     owner=${TOMCAT_USER:-$(first_user tomcat "${base##*/}")}
+}
+
+equipment() {
+    if [ ! -r "$config" ]; then
+        ocf_log err "config_file=\"$config\" cannot be read"
+        return "$OCF_ERR_CONFIGURED"
+    fi
+    read_settings
     find_program "$home/bin/catalina.sh" || return "$OCF_ERR_INSTALLED"
     if [ ! -r "$base/conf/server.xml" ]; then
         ocf_log err "$config: CATALINA_BASE=\"$base\" has no conf/server.xml"
@@ -85,6 +89,15 @@ configure() {
             }
             printf "%s", text
         }' > "$folder/server.xml"
+}
+
+# The configuration is a script, and any user can cause this test. So it is run only if it is root's alone.
+check_needs() {
+    needs_file "$config" && ! is_brought "$config" && only_root_controls "$config" || return
+    read_settings > /dev/null
+    needs_program "$home/bin/catalina.sh"
+    needs_file "$base/conf/server.xml"
+    needs_user "${owner:-root}"
 }
 
 start() {

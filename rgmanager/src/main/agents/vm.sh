@@ -151,7 +151,7 @@ meta_data() {
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes maxinstances="1" probe="1" init_on_add="0" destroy_on_delete="0"/>
+    <attributes maxinstances="1" probe="1" ready="1" init_on_add="0" destroy_on_delete="0"/>
   </special>
 </resource-agent>
 XML
@@ -262,6 +262,27 @@ boot() {
         return "$OCF_ERR_GENERIC"
     fi
     ocf_log info "started $vm"
+}
+
+check_needs() {
+    needs_program virsh || return
+    if ! ask_state; then
+        case $known in
+            *'ailed to connect'*) brings files || lacks 'running libvirt' ;;
+            *) cannot_tell ;;
+        esac
+        return
+    fi
+    IFS=:
+    for place in ${OCF_RESKEY_xmlfile:-${OCF_RESKEY_path:-}}; do
+        ! is_brought "$place" || return
+    done
+    file=$(description)
+    if [ -n "$file" ]; then
+        needs_file "$file" && { describes "$file" 2> /dev/null || lacks "definition of the VM $vm in $file"; }
+    elif [ -z "$id" ]; then
+        brings files || lacks "definition of the VM $vm"
+    fi
 }
 
 start() {

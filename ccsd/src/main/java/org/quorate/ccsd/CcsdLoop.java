@@ -139,6 +139,7 @@ final class CcsdLoop implements Closeable {
         loop.start();
         cman.start();
         keyWatch.start();
+        status.prepare(active.document());
         findings.log(active.document());
         return this;
     }
@@ -361,6 +362,7 @@ final class CcsdLoop implements Closeable {
         Logs.use(given.document().config().logging().of("ccsd"));
         told(given.document().candidate(), failure);
         record(given);
+        status.prepare(given.document());
         findings.log(given.document());
     }
 

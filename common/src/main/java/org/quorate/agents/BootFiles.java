@@ -3,9 +3,7 @@ package org.quorate.agents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,29 +13,24 @@ import java.util.regex.Pattern;
 import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
 
-/** The units that a machine has, and what it starts at boot. It reads files, since a process for each unit is slow. */
+/** The init scripts, VMs and mounts that a machine starts at boot. The agent {@code systemd} speaks for units. */
 final class BootFiles {
-    private static final String ENABLED = "etc/systemd/system";
     /** Most of the search path of systemd.unit(5), in its order. */
     private static final List<String> UNIT_PATH = List.of("run/systemd/transient", "run/systemd/generator.early",
-            ENABLED, "etc/systemd/system.attached", "run/systemd/system", "run/systemd/generator",
+            "etc/systemd/system", "etc/systemd/system.attached", "run/systemd/system", "run/systemd/generator",
             "usr/local/lib/systemd/system", "usr/lib/systemd/system", "lib/systemd/system",
             "run/systemd/generator.late");
-    private static final Set<String> BOOT_TARGETS = Set.of("default.target", "graphical.target", "multi-user.target",
-            "basic.target", "sysinit.target", "sockets.target", "timers.target", "local-fs.target", "remote-fs.target");
-    private static final Pattern WANTS = Pattern.compile("(.+)\\.(wants|requires|upholds)");
+    private static final Pattern WANTS = Pattern.compile(".+\\.target\\.(wants|requires|upholds)");
     private static final Pattern INIT_SCRIPT = Pattern.compile("/etc/(?:rc\\.d/)?init\\.d/([^/]+)");
 
     private final Paths paths;
     private final Set<Path> fstab;
     /** The file of each unit, by its name. */
     private final Map<String, Path> units = new HashMap<>();
-    /** The links by which other units want a unit, by its name. */
-    private final Map<String, List<Wanted>> wanted = new HashMap<>();
+    /** The link by which a target wants a unit, by its name. */
+    private final Map<String, Path> wanted = new HashMap<>();
     /** A run level's link to each init script, and libvirt's to each VM's XML file, by the file's name. */
     private final Map<String, Path> startLinks = new HashMap<>();
-
-    private record Wanted(String by, Path link) {}
 
     BootFiles(Paths paths) throws IOException {
         this.paths = paths;
@@ -45,10 +38,8 @@ final class BootFiles {
         for (String directory : UNIT_PATH) {
             for (var file : list(paths.at(directory))) {
                 units.putIfAbsent(nameOf(file), file);
-                var wants = WANTS.matcher(nameOf(file));
-                if (wants.matches()) {
-                    list(file).forEach(link -> wanted.computeIfAbsent(nameOf(link), _ -> new ArrayList<>())
-                            .add(new Wanted(wants.group(1), link)));
+                if (WANTS.matcher(nameOf(file)).matches()) {
+                    list(file).forEach(link -> wanted.putIfAbsent(nameOf(link), link));
                 }
             }
         }
@@ -75,7 +66,6 @@ final class BootFiles {
     /** The file by which a resource starts at boot. */
     Optional<Path> starter(Element resource) {
         return switch (resource.name()) {
-            case "systemd" -> unitOf(resource).flatMap(this::unitStarter);
             case "script" -> resource.attribute("file").map(INIT_SCRIPT::matcher).filter(Matcher::matches)
                     .flatMap(script -> unitStarter(script.group(1) + ".service"));
             case "vm" -> resource.attribute("name").map(name -> startLinks.get(name + ".xml"));
@@ -83,17 +73,6 @@ final class BootFiles {
             case "fs" -> ClusterMounts.pointOf(resource).filter(fstab::contains).map(_ -> paths.at("etc/fstab"));
             default -> Optional.empty();
         };
-    }
-
-    /** A resource's unit, if it is masked or not installed. Only services always have a file. */
-    Optional<String> missingUnit(Element resource) {
-        return unitOf(resource).filter(unit -> isMasked(unit) || unit.endsWith(".service")
-                && !units.containsKey(unit) && !units.containsKey(unit.replaceFirst("@.*", "@.service")));
-    }
-
-    private static Optional<String> unitOf(Element resource) {
-        return resource.attribute("unit").filter(_ -> resource.name().equals("systemd"))
-                .map(unit -> unit.contains(".") ? unit : unit + ".service");
     }
 
     private Optional<Path> linkTarget(String unit) {
@@ -107,19 +86,13 @@ final class BootFiles {
     /** systemd ignores the run levels of a script that has a unit, and generates links for the others. */
     private Optional<Path> unitStarter(String unit) {
         boolean superseded = units.containsKey(unit) && Files.isDirectory(paths.at("run/systemd/system"));
-        return wantingLink(unit, new HashSet<>())
-                .or(() -> linkTarget(unit).flatMap(real -> wantingLink(nameOf(real), new HashSet<>())))
+        return wantingLink(unit)
+                .or(() -> linkTarget(unit).flatMap(real -> wantingLink(nameOf(real))))
                 .or(() -> Optional.ofNullable(startLinks.get(unit.replaceFirst("\\.service$", "")))
                         .filter(_ -> !superseded));
     }
 
-    /** The rule of the agent systemd.sh: the unit is enabled, or linked below one that starts at boot. */
-    private Optional<Path> wantingLink(String unit, Set<String> visited) {
-        if (!visited.add(unit) || isMasked(unit)) {
-            return Optional.empty();
-        }
-        return wanted.getOrDefault(unit, List.of()).stream().filter(one -> one.link().startsWith(paths.at(ENABLED))
-                || BOOT_TARGETS.contains(one.by()) || wantingLink(one.by(), visited).isPresent())
-                .map(Wanted::link).findFirst();
+    private Optional<Path> wantingLink(String unit) {
+        return Optional.ofNullable(wanted.get(unit)).filter(_ -> !isMasked(unit));
     }
 }

@@ -14,11 +14,12 @@ import org.quorate.config.xml.Element;
  * The mount points of all services. Nothing at or below them is looked at: it is there only while its service runs,
  * and a look that hangs would keep the file system from being unmounted.
  */
-record ClusterMounts(Set<Path> points) {
+public record ClusterMounts(Set<Path> points) {
     /** As many as the kernel follows. */
     private static final int MOST_LINKS = 40;
 
-    static ClusterMounts of(Element cluster) {
+    /** Those of a cluster.conf. */
+    public static ClusterMounts of(Element cluster) {
         return new ClusterMounts(cluster.children("rm").flatMap(ServiceSettings::subtree)
                 .flatMap(part -> pointOf(part).stream()).collect(Collectors.toSet()));
     }
@@ -30,7 +31,7 @@ record ClusterMounts(Set<Path> points) {
     }
 
     /** Empty also for a name that the locale cannot encode. */
-    static Optional<Path> absolute(String text) {
+    public static Optional<Path> absolute(String text) {
         try {
             return Optional.of(Path.of(text)).filter(Path::isAbsolute);
         } catch (InvalidPathException unmappable) {
@@ -39,7 +40,7 @@ record ClusterMounts(Set<Path> points) {
     }
 
     /** Whether a path leads to one of them or below it, also by symbolic links. */
-    boolean cover(Path path) {
+    public boolean cover(Path path) {
         return !points.isEmpty() && cover(path.normalize(), MOST_LINKS);
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.agents;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,30 +38,32 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
         var lacks = new ArrayList<Finding>();
         var atBoot = new ArrayList<Finding>();
         var obstacles = new ArrayList<Obstacle>();
-        var networks = Networks.read();
-        // On the agents' PATH.
-        boolean hasIp = Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin", paths.at("usr/sbin").toString())
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "ip")));
         var index = new RmIndex(config.root().child("rm").orElse(config.root()));
         for (var service : ServiceSettings.allOf(config.root()).values()) {
             var parts = index.parts(service.use());
             parts.stream().flatMap(part -> boot.starter(part).stream()).distinct()
                     .forEach(file -> atBoot.add(new Finding(service.name(), file.toString())));
             if (index.runsOn(Optional.of(node), service.definition())) {
-                var missing = new LinkedHashSet<>(programs.ofService(parts, mounts, known).keySet());
+                var missing = new LinkedHashSet<>(programs.ofService(parts, mounts, known, false).keySet());
                 for (var part : parts) {
-                    boot.missingUnit(part).ifPresent(unit -> missing.add("unit " + unit));
                     ClusterMounts.pointOf(part).filter(point -> mounts.isBlocked(point, mounted))
                             .ifPresent(point -> missing.add("directory " + point));
                 }
-                if (!hasIp && parts.stream().anyMatch(part -> part.name().equals("ip"))) {
-                    missing.add("program ip");
-                }
                 missing.forEach(what -> lacks.add(new Finding(service.name(), what)));
-                obstacles.addAll(MissingPrograms.obstacles(service.name(), parts, mounts, networks));
+                obstacles.addAll(MissingPrograms.obstacles(service.name(), parts, mounts));
             }
         }
         return new Inspection(lacks, atBoot, withoutAgents(config, node, programs), obstacles);
+    }
+
+    /** The findings of both. */
+    public Inspection and(Inspection other) {
+        return new Inspection(both(lacks, other.lacks), both(atBoot, other.atBoot), both(fencing, other.fencing),
+                both(obstacles, other.obstacles));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static List<FenceReply.FailedCheck> withoutAgents(ClusterConfig config, String self,

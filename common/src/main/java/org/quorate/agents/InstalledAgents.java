@@ -62,7 +62,8 @@ public final class InstalledAgents {
         return others().stream().flatMap(agent -> ask(agent).stream()).toList();
     }
 
-    Stream<Path> usual(String type) {
+    /** The agents whose files are named after the type. */
+    public Stream<Path> usual(String type) {
         return type.contains("/") ? Stream.empty() : Stream.of(type + ".sh", type).map(folder::resolve)
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }

@@ -68,7 +68,7 @@ public final class MissingPrograms {
             var index = new RmIndex(rm);
             for (Element service : rm.children()) {
                 if (List.of("service", "vm").contains(service.name()) && index.runsOn(node, service)) {
-                    ofService(index.parts(service), mounts, known).forEach(missing::putIfAbsent);
+                    ofService(index.parts(service), mounts, known, true).forEach(missing::putIfAbsent);
                 }
             }
         }
@@ -97,15 +97,20 @@ public final class MissingPrograms {
         return fenceAgents.find(agent).isPresent();
     }
 
-    /** The things that one service misses, each with the first resource that needs it. */
-    Map<String, String> ofService(List<Element> parts, ClusterMounts mounts, Map<String, Boolean> known) {
+    /**
+     * The things that one service misses, each with the first resource that needs it.
+     *
+     * @param withDevices false if the agents are asked for their devices
+     */
+    Map<String, String> ofService(List<Element> parts, ClusterMounts mounts, Map<String, Boolean> known,
+            boolean withDevices) {
         Map<String, String> missing = new LinkedHashMap<>();
         parts.forEach(part -> agent(part, known, missing));
         var others = bringing(parts);
         for (Element part : parts) {
             Optional<Path> file = switch (part.name()) {
                 case "script" -> scriptFile(part, mounts).filter(_ -> BRING_DEVICES.containsAll(others));
-                case "fs", "clusterfs" -> part.attribute("device").filter(_ -> others.isEmpty())
+                case "fs", "clusterfs" -> part.attribute("device").filter(_ -> withDevices && others.isEmpty())
                         .flatMap(MissingPrograms::deviceFile);
                 default -> Optional.empty();
             };
@@ -117,33 +122,20 @@ public final class MissingPrograms {
         return missing;
     }
 
-    /** What would fail in a service's start, although its files are there. */
-    static List<Obstacle> obstacles(String service, List<Element> parts, ClusterMounts mounts, Networks networks) {
-        if (!BRING_DEVICES.containsAll(bringing(parts))) {
-            return List.of();
-        }
-        // A script may set up the interface for the resources inside it.
-        boolean scriptFirst = parts.getFirst().children().stream().anyMatch(MissingPrograms::hasAddressInScript);
-        var obstacles = new ArrayList<Obstacle>();
-        for (Element part : parts) {
-            if (part.name().equals("script")) {
-                scriptFile(part, mounts).flatMap(ScriptProbe::obstacle)
-                        .ifPresent(why -> obstacles.add(new Obstacle(Obstacle.Kind.SCRIPT, service, why)));
-            } else if (part.name().equals("ip") && !scriptFirst) {
-                networks.obstacle(part)
-                        .ifPresent(why -> obstacles.add(new Obstacle(Obstacle.Kind.NETWORK, service, why)));
-            }
-        }
-        return obstacles;
+    /** The scripts of a service that are there, but cannot be run. */
+    static List<Obstacle> obstacles(String service, List<Element> parts, ClusterMounts mounts) {
+        return scripts(parts).flatMap(part -> scriptFile(part, mounts).flatMap(ScriptProbe::obstacle).stream())
+                .map(why -> new Obstacle(Obstacle.Kind.SCRIPT, service, why)).toList();
     }
 
-    private static boolean hasAddressInScript(Element use) {
-        return use.children().stream().anyMatch(use.name().equals("script") ? MissingPrograms::hasAddress
-                : MissingPrograms::hasAddressInScript);
+    private static Stream<Element> scripts(List<Element> parts) {
+        return BRING_DEVICES.containsAll(bringing(parts))
+                ? parts.stream().filter(part -> part.name().equals("script")) : Stream.empty();
     }
 
-    private static boolean hasAddress(Element use) {
-        return use.name().equals("ip") || use.children().stream().anyMatch(MissingPrograms::hasAddress);
+    /** Whether a type is taken to bring no device, and no files outside its mount point. */
+    public static boolean bringsNothing(String type) {
+        return BRING_NOTHING.contains(type);
     }
 
     /** The types among the parts that may bring files or devices to the node. */

@@ -9,12 +9,12 @@ import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 
 /** The failover domains and shared resources of an {@code rm} section, by name. Of two with one name, the first. */
-final class RmIndex {
+public final class RmIndex {
     private final Map<String, Element> domains = new HashMap<>();
     /** By type and name. */
     private final Map<List<String>, Element> shared = new HashMap<>();
 
-    RmIndex(Element rm) {
+    public RmIndex(Element rm) {
         rm.children("failoverdomains").flatMap(all -> all.children("failoverdomain"))
                 .forEach(domain -> domain.attribute("name").ifPresent(name -> domains.putIfAbsent(name, domain)));
         for (Element resource : rm.child("resources").orElse(rm).children()) {
@@ -23,7 +23,7 @@ final class RmIndex {
     }
 
     /** Whether the service's failover domain allows the node; true without a node. */
-    boolean runsOn(Optional<String> node, Element service) {
+    public boolean runsOn(Optional<String> node, Element service) {
         Optional<Element> domain = service.attribute("domain").map(domains::get)
                 // A service may leave a domain that is not restricted.
                 .filter(one -> one.attribute("restricted", "0").matches("\\s*[-+]?0*[1-9].*"));
@@ -32,14 +32,19 @@ final class RmIndex {
     }
 
     /** The service and its resources, with each reference replaced by its definition. */
-    List<Element> parts(Element service) {
+    public List<Element> parts(Element service) {
         List<Element> parts = new ArrayList<>();
         collect(service, parts);
         return parts;
     }
 
+    /** The shared resource that an element refers to, or else the element itself. */
+    public Element definition(Element element) {
+        return element.attribute("ref").map(to -> shared.get(List.of(element.name(), to))).orElse(element);
+    }
+
     private void collect(Element element, List<Element> parts) {
-        parts.add(element.attribute("ref").map(to -> shared.get(List.of(element.name(), to))).orElse(element));
+        parts.add(definition(element));
         element.children().forEach(child -> collect(child, parts));
     }
 }

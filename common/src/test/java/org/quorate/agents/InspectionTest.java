@@ -69,13 +69,9 @@ class InspectionTest {
             <script file='ROOT/shared/job'/>              | x                       |
             <script file='ROOT/bin/job'/>                 | bin>shared/bin          |
             <lvm/><fs device='/dev/no'/><script file='ROOT/job'/> | x               | ROOT/job
-            <fs device='/dev/no' mountpoint='ROOT/a/b'/>  | x                       | /dev/no
             <netfs mountpoint='ROOT/a/b'/>                | a                       | directory ROOT/a/b
             <netfs mountpoint='ROOT/shared/b'/>           | shared/b                |
             <ocf ref='o'/>                                | x                       | resource agent ocf:x:Y
-            <systemd unit='db'/>                          | x                       | unit db.service
-            <systemd unit='db@main'/>                     | LIB/db@.service         |
-            <systemd unit='db'/>          | LIB/db.service ETC/db.service>/dev/null | unit db.service
             """)
     void findsWhatAServiceLacks(String resources, String files, String lacks) throws IOException {
         assertThat(inspect(resources, files).lacks()).isEqualTo(lacks == null ? List.of()
@@ -84,12 +80,10 @@ class InspectionTest {
 
     @ParameterizedTest(name = "{1} with {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            0 | <systemd unit='db'/>            | LIB/db.service
-            1 | <systemd unit='db'/>            | ETC/multi-user.target.wants/db.service
-            0 | <systemd unit='db'/>            | ETC/multi-user.target.wants/db.service ETC/db.service>/dev/null
-            1 | <systemd unit='alias'/>         | ETC/multi-user.target.wants/db.service LIB/alias.service>db.service
-            0 | <systemd unit='db@a'/>          | GEN/db.service.wants/db@a.service GEN/db@a.service.wants/db.service
-            1 | <systemd unit='db@a'/>          | GEN/db.service.wants/db@a.service ETC/basic.target.wants/db.service
+            0 | <script file='/etc/init.d/db'/> | LIB/db.service
+            1 | <script file='/etc/init.d/db'/> | ETC/multi-user.target.wants/db.service
+            0 | <script file='/etc/init.d/db'/> | ETC/multi-user.target.wants/db.service ETC/db.service>/dev/null
+            1 | <script file='/etc/init.d/al'/> | ETC/multi-user.target.wants/db.service LIB/al.service>db.service
             1 | <script file='/etc/init.d/db'/> | etc/rc3.d/S20db
             0 | <script file='/etc/init.d/db'/> | etc/rc3.d/K20db etc/rc3.d/S20dbus
             0 | <script file='/etc/init.d/db'/> | etc/rc3.d/S20db LIB/db.service run/systemd/system/x
@@ -110,9 +104,6 @@ class InspectionTest {
             <script file='ROOT/job'/>        | job/inside              | ROOT/job is not an executable file
             <script file='/etc/passwd'/>     | x                       | /etc/passwd is not an executable file
             <script file='ROOT/shared/job'/> | shared/job/inside       |
-            <ip address='203.0.113.9'/>      | x                       | no interface is in the network of 203.0.113.9
-            <script file='ROOT/job'><fs><ip address='203.0.113.9'/></fs></script> | job |
-            <ocf ref='o'/><ip address='203.0.113.9'/> | x              |
             """)
     void findsWhatWouldFailInAStart(String resources, String files, String why) throws IOException {
         assertThat(inspect(resources, files).obstacles()).map(Obstacle::why)

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
+import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.fence.FenceProtocol;
 import org.quorate.api.fence.FenceReply;
@@ -38,10 +39,13 @@ import org.quorate.wire.internal.Obstacle;
 final class OwnReadiness {
     /** For the test of all fence devices by one member. */
     static final Duration FENCE_TEST_LIMIT = Duration.ofMinutes(10);
+    /** For asking all resource agents afresh. */
+    private static final Duration AGENTS_LIMIT = Duration.ofSeconds(25);
 
     private final Paths paths;
     private final String node;
     private final MissingPrograms programs;
+    private final AgentReadiness agents;
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
@@ -51,18 +55,35 @@ final class OwnReadiness {
         this.node = node;
         this.keyProblem = keyProblem;
         programs = MissingPrograms.of(paths);
+        agents = new AgentReadiness(paths, node);
+    }
+
+    void prepare(ClusterConfig config) {
+        agents.prepare(config.root());
+    }
+
+    /** The next query gets the answers, or learns that they are late. */
+    void askAgentsAfresh(ClusterConfig config) {
+        try {
+            agents.afresh(config.root(), AGENTS_LIMIT);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     MemberProbes within(Duration limit, ClusterConfig config) {
         var round = new TimedRound(limit);
         var files = inspect(config);
+        // The rest of the time is for the report of those that have answered.
+        var asked = round.start(() -> agents.latest(config.root(), limit.minus(limit.dividedBy(5))));
         var fenced = round.start(() -> ask("fenced", FenceProtocol.LOCAL, new FenceRequest.FailuresQuery()));
         var tests = round.start(() -> internal("fenced").ask(new InternalRequest.FenceTestsQuery()).orElseThrow());
         var rgmanager = round.start(() -> ask("rgmanager", RgProtocol.LOCAL, new RgRequest.ManagersQuery()));
         var cmand = round.start(() -> WatchdogConfig.of(config).isEmpty() ? new InternalReply.Watchdog("")
                 : (InternalReply.Watchdog) internal("cmand").ask(new InternalRequest.WatchdogQuery()).orElseThrow());
         var inspected = round.result(files);
-        var found = inspected.orElse(Inspection.NONE);
+        var report = round.result(asked).orElse(AgentReadiness.Report.LATE);
+        var found = inspected.orElse(Inspection.NONE).and(report.found());
         var failures = round.result(fenced).map(FenceReply.Failures.class::cast).orElse(FenceReply.Failures.NONE);
         var tested = round.result(tests).map(InternalReply.FenceTests.class::cast)
                 .orElse(new InternalReply.FenceTests(0, Map.of()));
@@ -72,8 +93,8 @@ final class OwnReadiness {
         tests.cancel(true);
         var hung = Stream.of(cmand.cancel(true) ? "cmand" : "", fenced.cancel(true) ? "fenced" : "",
                 rgmanager.cancel(true) ? "rgmanager" : "").filter(name -> !name.isEmpty()).toList();
-        String unchecked = inspected.isPresent() ? "" : files.state() == Future.State.FAILED
-                ? "its boot settings, mounts or interfaces cannot be read"
+        String unchecked = inspected.isPresent() ? report.untested() : files.state() == Future.State.FAILED
+                ? "its boot settings or mounts cannot be read"
                 : "its files were not read in time; a mount or an agent may hang";
         var checks = Stream.concat(failures.checks().stream(), found.fencing().stream()).toList();
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),

@@ -80,6 +80,11 @@ public final class StatusQueries {
         this.peers = peers;
     }
 
+    /** Begins to ask the agents about a file that has become active. It does not wait. */
+    public void prepare(Document document) {
+        own.prepare(document.config());
+    }
+
     /** The active configuration without secrets. */
     public synchronized CcsReply.Document outline() {
         var now = active.get();
@@ -154,11 +159,15 @@ public final class StatusQueries {
         return new InternalReply.OwnProbes(answer.state(), MemberProbes.only(readiness));
     }
 
-    /** Has the members test the fence devices one after the other, since many devices allow one login only. */
+    /**
+     * Has the members ask their resource agents afresh and test the fence devices. They take turns, since many devices
+     * allow one login only.
+     */
     public InternalReply.Untested testFencing(List<String> members) {
         var untested = new TreeMap<String, String>();
         for (String node : members) {
             if (node.equals(self)) {
+                own.askAgentsAfresh(active.get().config());
                 own.testFencing().ifPresent(why -> untested.put(node, why));
                 continue;
             }

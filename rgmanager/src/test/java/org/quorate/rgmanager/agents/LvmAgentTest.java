@@ -281,6 +281,29 @@ class LvmAgentTest {
         }
     }
 
+    /** The group is made on one node, and the devices file of this one is empty. */
+    @Test
+    void namesTheImportIfTheDevicesFileHidesTheGroup() throws IOException {
+        node.needs("lvm");
+        try (var disk = node.loopDevice()) {
+            Files.writeString(folder.resolve("lvm/lvm.conf"), """
+                    devices { global_filter = ["a|^%s$|", "r|.*|"] use_devicesfile = 1 hints = "none" }
+                    global { activation = 0 locking_dir = "%s/lock" }
+                    backup { backup = 0 archive = 0 }
+                    """.formatted(disk.name(), folder));
+            node.program("lvm", "LVM_SYSTEM_DIR=" + folder + "/lvm exec /sbin/lvm \"$@\"\n");
+            var lvm = folder + "/usr/sbin/lvm ";
+            node.sh("mount -t tmpfs run /run; install -D /dev/null " + folder + "/lvm/devices/system.devices");
+            assertThat(lvm("ready", "")).isEqualTo(new Outcome(5, "lacks volume group vg\n"));
+            node.sh(lvm + "vgcreate -y --devicesfile '' -s 64k --metadatasize 128k vg " + disk.name());
+            assertThat(lvm("ready", "").output()).contains("run vgimportdevices vg");
+            assertThat(lvm("start", "").output()).contains("run vgimportdevices vg");
+            node.sh(lvm + "vgimportdevices vg");
+            assertThat(lvm("ready", "")).isEqualTo(new Outcome(0, ""));
+            assertThat(lvm("ready", "a")).isEqualTo(new Outcome(5, "lacks logical volume a in vg\n"));
+        }
+    }
+
     private Outcome lvm(String action, String volume) {
         var attributes = new HashMap<>(Map.of("vg_name", "vg"));
         if (!volume.isEmpty()) {

@@ -157,6 +157,8 @@ class NfsAgentsTest {
     void anExportSeesToItThatTheServerRunsAndNeverStopsIt() throws IOException {
         server();
         var attributes = Map.of("path", folder + "/data");
+        assertThat(node.agent("nfsexport", "ready", Map.of())).isEqualTo(new Outcome(0, ""));
+        assertThat(node.agent("nfsserver", "ready", Map.of())).isEqualTo(new Outcome(0, ""));
         assertThat(node.agent("nfsexport", "status", attributes).status()).isEqualTo(7);
         Files.writeString(folder.resolve("refuse"), "");
         assertThat(node.agent("nfsexport", "start", attributes).status()).isEqualTo(1);

@@ -225,6 +225,10 @@ class SystemdAgentTest {
                 END
                 chmod +x pods; systemctl daemon-reload""");
         assertThat(run("systemctl is-enabled pod").output()).isEqualTo("generated\n");
+        assertThat(agent("ready", "pod"))
+                .isEqualTo(new Outcome(5, "boot /run/systemd/generator/boot.target.wants/pod.service\n"));
+        assertThat(agent("ready", "idle")).isEqualTo(new Outcome(0, ""));
+        assertThat(agent("ready", "none")).isEqualTo(new Outcome(5, "lacks unit none.service\n"));
         assertThat(agent("start", "pod").status()).isEqualTo(6);
         assertThat(agent("start", "idle").status()).isZero();
     }

@@ -1,0 +1,62 @@
+package org.quorate.agents.ready;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The result of a {@link Question}.
+ *
+ * @param lines    the findings, each with its kind as the first word
+ * @param untested why there is no result; else empty
+ */
+record Answer(List<String> lines, String untested) {
+    static final Answer READY = new Answer(List.of(), "");
+
+    private static final Pattern FINDING = Pattern.compile("(lacks|network|boot) .+");
+    private static final int MOST_LINES = 10;
+    private static final int LONGEST_LINE = 400;
+    private static final int INVALID_ARGUMENTS = 2;
+    private static final int UNIMPLEMENTED = 3;
+    private static final int NOT_INSTALLED = 5;
+    private static final int NOT_CONFIGURED = 6;
+    private static final String REASON = "ocf-exit-reason:";
+
+    static Answer none(String why) {
+        return new Answer(List.of(), why);
+    }
+
+    static Answer of(Question question, int status, String output) {
+        if (status == 0 || status == UNIMPLEMENTED) {
+            return READY;
+        }
+        var lines = output.lines().map(line -> line.substring(0, Math.min(line.length(), LONGEST_LINE)))
+                .map(line -> line.replaceAll("\\p{Cc}", " "));
+        var failed = none("its agent exits with " + status);
+        if (question.form() != Question.Form.READY) {
+            return status > NOT_CONFIGURED ? failed : ofValidation(question, status, lines);
+        }
+        if (status == INVALID_ARGUMENTS || status == NOT_CONFIGURED) {
+            return new Answer(List.of("lacks valid attributes for " + question.agent()), "");
+        }
+        var findings = lines.filter(FINDING.asMatchPredicate()).limit(MOST_LINES).toList();
+        return status == NOT_INSTALLED && !findings.isEmpty() ? new Answer(findings, "") : failed;
+    }
+
+    /** The agent's own words stand behind its path, which is where {@code Withheld} cuts a lack for other users. */
+    private static Answer ofValidation(Question question, int status, Stream<String> lines) {
+        if (question.form() == Question.Form.VALIDATE_INSTALLATION && status != NOT_INSTALLED) {
+            return READY;
+        }
+        String reason = lines.filter(line -> line.startsWith(REASON)).findFirst()
+                .map(line -> ": " + line.substring(REASON.length())).orElse("");
+        return new Answer(List.of("lacks setup that satisfies " + question.agent() + " (validate-all exits with "
+                + status + reason + ")"), "");
+    }
+
+    /** The findings of one kind, without that word. */
+    Stream<String> findings(String kind) {
+        return lines.stream().filter(line -> line.startsWith(kind + " "))
+                .map(line -> line.substring(kind.length() + 1));
+    }
+}
