@@ -210,13 +210,20 @@ lacks_quorum() {
     [ "$(crm node -q 2> /dev/null)" = 0 ]
 }
 
+own_state() {
+    crm attribute -l reboot -n "postgres-$name-state" -q -d ''
+}
+
 stop() {
     find_processes
     [ -z "$servers" ] || lacks_quorum || delegate STOP
     [ ! -e "$run/job.lock" ] || prepare_run || return "$OCF_ERR_GENERIC"
     end_processes || return
     if [ -e "$run/started" ] && ! lacks_quorum; then
+        state=$(own_state 2> /dev/null)
         for attribute in $attributes; do
+            # A copy that was promoted by hand keeps the others from being promoted, also while it is stopped.
+            case $attribute:$state in "postgres-$name-state":*' manual') continue ;; esac
             crm attribute -l reboot -n "$attribute" -D 2> /dev/null &
         done
         wait
@@ -240,7 +247,7 @@ unsupervised() {
     find_processes
     [ -n "$servers" ] || return
     self=$(crm node -n)
-    case $(crm attribute -l reboot -n "postgres-$name-state" -q -d '') in
+    case $(own_state) in
         *' primary') answer=$OCF_RUNNING_PRIMARY ;;
         *) answer=$OCF_SUCCESS && serve_put "$self" "master-$name" -1 ;;
     esac

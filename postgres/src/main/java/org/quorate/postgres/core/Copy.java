@@ -1,6 +1,7 @@
 package org.quorate.postgres.core;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
@@ -46,8 +47,9 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
         if (!data.control().system().equals(record.system())) {
             return "holds another database";
         }
-        boolean unrecorded = data.mark().filter(mark -> mark.phase() == Mark.Phase.ADOPTED
-                && (mark.generation() != record.generation() || !record.primary().equals(self))).isPresent();
+        boolean unrecorded = data.mark().filter(mark -> mark.phase() == Mark.Phase.MANUAL
+                || mark.phase() == Mark.Phase.ADOPTED
+                        && (mark.generation() != record.generation() || !record.primary().equals(self))).isPresent();
         if (unrecorded || !data.has(Data.Flag.STANDBY_SIGNAL)
                 && data.mark().map(Mark::needsStandbySignal).orElse(true)) {
             return "was writable outside the cluster";
@@ -71,13 +73,24 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
 
     /** Whether the record vouches for this copy. One that was restored from a backup is not the one that it means. */
     boolean isListed() {
-        if (kind != Kind.OURS || !isNamed() || data.has(Data.Flag.BACKUP)) {
+        return kind == Kind.OURS && isMeantByRecord() && !hasLeftTimeline();
+    }
+
+    /** Whether it has WAL of a promotion that the cluster did not make. */
+    boolean hasLeftTimeline() {
+        return data.mark().equals(Optional.of(currentMark())) && data.timeline() > record.timeline();
+    }
+
+    /** Whether this is the copy that the record names, whatever was done to it since. It must have a mark. */
+    boolean isMeantByRecord() {
+        if (!isNamed() || data.has(Data.Flag.BACKUP)) {
             return false;
         }
         return switch (mark().phase()) {
             case FOLLOWING, PROMOTING, ADOPTED -> mark().generation() >= record.generation() - 1;
             case CARRIED -> mark().detail() >= record.generation() - 1;
             case FORKED -> mark().generation() == record.generation() || !isForked();
+            case MANUAL -> Math.max(mark().generation(), mark().detail()) >= record.generation();
             case RESTORED -> false;
         };
     }

@@ -15,9 +15,10 @@ import org.quorate.postgres.core.fact.Upkeep;
 
 /** An instance's findings for {@code quorate check}: pending restarts, settings that differ, and other trouble. */
 final class Findings {
+    static final String TROUBLE = "attention";
+
     /** How long a server may accept connections while the supervisor has none. */
     private static final Duration LOCKED_OUT = Duration.ofSeconds(10);
-    private static final String TROUBLE = "attention";
     /** An attribute has at most 1024 characters. */
     private static final int MOST_SETTINGS = 128;
     private static final int MOST_NAMES = 8;

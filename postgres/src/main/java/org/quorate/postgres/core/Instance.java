@@ -117,14 +117,16 @@ public final class Instance {
     private Round check(Round round) {
         var server = round.server();
         boolean starts = call.action() == Call.Action.START;
+        if (ManualPrimary.isHere(round, shutdown)) {
+            return ManualPrimary.check(round, shutdown);
+        }
         if (!server.ours() && !server.is(Phase.ABSENT, Phase.STOPPING) && !shutdown.isUnderWay()
                 || starts && !server.is(Phase.ABSENT) && shutdown.isUnderWay() && !server.is(Phase.STOPPING)) {
             // A server that somebody else has started lacks the cluster's settings.
             if (starts) {
                 return shutdown.complete(round);
             }
-            return server.is(Phase.PRIMARY) ? primary.next(round)
-                    : round.fail("a server that the cluster did not start uses " + options.data());
+            return server.is(Phase.PRIMARY) ? primary.next(round) : disown(round);
         }
         var fault = fault(server);
         if (fault.isPresent()) {
@@ -141,6 +143,12 @@ public final class Instance {
             return shutdown.complete(round);
         }
         return replica.next(round);
+    }
+
+    /** Such a standby takes no orders, so no election may wait for it before rgmanager has restarted it. */
+    private Round disown(Round round) {
+        String why = "a server that the cluster did not start uses " + options.data();
+        return (round.facts.view().isPresent() ? round.standBy(NodeState.NONE, why) : round).fail(why);
     }
 
     private Optional<String> fault(Server server) {
@@ -170,6 +178,9 @@ public final class Instance {
                 && shutdown.isUnderWay()) {
             if (round.facts.view().filter(ClusterView::quorate).isEmpty() || round.record().generation() == 0) {
                 return round.succeed();
+            }
+            if (ManualPrimary.isHere(round, shutdown)) {
+                return ManualPrimary.declare(round).succeed();
             }
             return (Copy.of(round).isResumable()
                     ? round.publish(NodeState.at(round.record().generation(), round.data().control().reached()))

@@ -106,7 +106,7 @@ final class Members {
         missing.forEach(node -> missingSince.putIfAbsent(node, round.now));
         if (connected.isEmpty() && round.options.synchronous() == Options.Synchronous.STRICT) {
             // The last ones stay members, unless one of them waits to be replaced by a clone.
-            return round.record().members().stream().anyMatch(node -> round.view().state(node).equals(NodeState.NONE))
+            return round.record().members().stream().anyMatch(node -> round.view().state(node).disclaimsCopy())
                     ? List.of() : known;
         }
         return Stream.concat(connected.stream(), missing.stream().filter(node -> round.view().state(node).hasCopy()

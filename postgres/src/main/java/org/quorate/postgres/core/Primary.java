@@ -35,6 +35,16 @@ final class Primary {
                 && round.data().mark().equals(Optional.of(Mark.of(round.record().generation(), Mark.Phase.FOLLOWING)));
     }
 
+    /**
+     * For a server whose commits may not have waited for the members. A node holds the primary's lock as long as its
+     * state says so; the caller publishes another one next.
+     */
+    static Round dropMembers(Round round) {
+        return round.isRecordsPrimary() && round.view().hasPrimary()
+                ? round.then(new Step.Store(round.record().withMembers(List.of())))
+                        .warn("the server was writable outside the cluster, so no replica can take over") : round;
+    }
+
     Round next(Round round) {
         if (isOpen(round)) {
             round.publish(NodeState.primary(round.record().generation())).score(Scores.PRIMARY);
@@ -50,8 +60,8 @@ final class Primary {
                 keepUp(round);
             }
         } else if (round.facts.view().isPresent()) {
-            findings.publish(round.note("is writable, but its data does not match the cluster's record"), true,
-                    List.of());
+            dropMembers(round).standBy(NodeState.NONE, "is writable, but its data does not match the cluster's record");
+            findings.publish(round, true, List.of());
         }
         return round.then(new Step.Answer(Step.Result.PRIMARY, ""));
     }

@@ -24,6 +24,8 @@ import org.quorate.postgres.core.step.Step;
 final class Promotion {
     /** How long other nodes may take to publish their positions. */
     private static final Duration SURVEY_WAIT = Duration.ofSeconds(60);
+    /** The same after a promotion by hand, when some instances have failed and wait for their restart. */
+    private static final Duration REPORT_WAIT = Duration.ofSeconds(10);
     /** How long the last primary, which needs no position of its own, waits for it to find level members. */
     private static final Duration LEVEL_WAIT = Duration.ofSeconds(2);
     /** How long a replay may stand still while it waits for WAL. */
@@ -43,6 +45,8 @@ final class Promotion {
     private List<String> peers = List.of();
     /** Whether {@link #next} is stored already, as far as it could be known. */
     private boolean stored;
+    /** Whether a copy that was promoted by hand has been stored as the record's primary. */
+    private boolean recorded;
 
     Promotion(Shutdown shutdown, Members members) {
         this.shutdown = shutdown;
@@ -53,6 +57,9 @@ final class Promotion {
         var server = round.server();
         if (round.facts.view().isEmpty()) {
             return refuse(round, "rgmanager does not answer");
+        }
+        if (next.isEmpty() && !round.data().isForced() && ManualPrimary.isHere(round, shutdown)) {
+            return recorded ? reclaim(round) : recordManual(round);
         }
         if (server.hasCrashed()) {
             return refuse(round, "the server has exited");
@@ -77,6 +84,35 @@ final class Promotion {
 
     private static Round refuse(Round round, String why) {
         return round.fail("cannot promote: " + why);
+    }
+
+    /** Makes the record agree with a promotion by hand, if that has lost nothing. */
+    private Round recordManual(Round round) {
+        var record = round.record();
+        if (!ManualPrimary.declare(round).isEmpty()) {
+            return round;
+        }
+        if (round.view().hasPrimary()) {
+            return round.put(record.primary(), Attribute.STATE, "");
+        }
+        boolean waits = ManualPrimary.awaitsReports(round) && !round.hasLasted(round.call.began(), REPORT_WAIT);
+        var obstacle = ManualPrimary.obstacle(round, waits);
+        if (obstacle.isPresent()) {
+            return refuse(round, "this node was writable outside the cluster, and " + obstacle.get());
+        }
+        if (waits) {
+            return round.then(new Step.Await(true));
+        }
+        recorded = true;
+        return round.say("taking over the server that was promoted by hand")
+                .then(new Step.WriteMark(ManualPrimary.markWithCommits(round)))
+                .then(new Step.Store(successor(round, record.generation(), record.oldest(), List.of())));
+    }
+
+    /** Once its server has ended, the copy is that of a last primary without members. */
+    private Round reclaim(Round round) {
+        return round.server().is(Phase.ABSENT) && !round.server().ours()
+                ? round.then(new Step.WriteMark(Copy.of(round).currentMark())) : shutdown.complete(round);
     }
 
     /** Makes the local data the cluster's database, whatever the record says. */
@@ -113,6 +149,10 @@ final class Promotion {
         var copy = Copy.of(round);
         if (!copy.isListed()) {
             return refuse(round, "this node may lack acknowledged commits");
+        }
+        var manual = ManualPrimary.elsewhere(round.view());
+        if (manual.isPresent()) {
+            return refuse(round, "this node " + manual.get());
         }
         if (round.options.rulesOut(round.self())) {
             return refuse(round, "never_primary or never_synchronous names this node");

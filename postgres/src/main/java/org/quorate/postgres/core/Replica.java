@@ -36,6 +36,11 @@ final class Replica {
             return FirstStart.tend(round);
         }
         var copy = Copy.of(round);
+        if (copy.kind() == Copy.Kind.OURS && copy.hasLeftTimeline() && !round.data().has(Data.Flag.CLONE_REQUEST)) {
+            return Findings.withdraw(round.standBy(NodeState.followed(round.record().generation(),
+                    round.data().leftAt()), "has followed a server that was promoted by hand; "
+                    + (round.hasLeader() ? "quorate.clone replaces this copy" : "waiting for that node"))).succeed();
+        }
         var repair = repairs.due(round, copy);
         if (repair.isPresent() && round.hasLeader()) {
             return repairs.begin(round, copy, repair.get());
@@ -133,6 +138,10 @@ final class Replica {
     /** Publishes the end of its WAL, and stands as a candidate if the running instances have every commit. */
     private Round elect(Round round, Copy copy) {
         following.reset();
+        var manual = ManualPrimary.elsewhere(round.view());
+        if (!copy.isListed() && manual.isPresent()) {
+            return reportEnd(round, copy, manual.get());
+        }
         if (!copy.isListed()) {
             return round.configure(Wiring.DETACHED).standBy(stateWithoutPosition(copy),
                     Survey.waitingFor(round.record(), round.record().members())).succeed();
@@ -153,6 +162,18 @@ final class Replica {
         return round.succeed();
     }
 
+    /** Lets a node that was promoted by hand see whether it lacks WAL of this one, which is not in the record. */
+    private static Round reportEnd(Round round, Copy copy, String note) {
+        if (!WalEnd.detach(round).isEmpty()) {
+            return round.awaitOrSucceed();
+        }
+        if (copy.kind() != Copy.Kind.OURS || copy.isNamed() || round.data().timeline() != round.record().timeline()) {
+            return round.standBy(NodeState.NONE, note).succeed();
+        }
+        return WalEnd.of(round).map(end -> round.standBy(NodeState.at(round.record().generation(), end), note)
+                .succeed()).orElseGet(() -> round.standBy(NodeState.REPLICA, note).awaitOrSucceed());
+    }
+
     private static Round stand(Round round, Copy copy, Optional<Long> end) {
         var record = round.record();
         round.publish(end.filter(_ -> !copy.isForked()).map(position -> NodeState.at(record.generation(), position))
@@ -161,12 +182,12 @@ final class Replica {
             return round;
         }
         var survey = Survey.of(round.view(), copy);
-        var mistake = Findings.mistake(round);
+        var obstacle = ManualPrimary.elsewhere(round.view()).or(() -> Findings.mistake(round));
         if (round.options.rulesOut(round.self())) {
             return round.score(Scores.NEVER).note("is never promoted");
         }
-        if (!survey.possible() || mistake.isPresent()) {
-            return round.score(Scores.UNFIT).note(mistake.orElse(Survey.waitingFor(record, survey.missing())));
+        if (!survey.possible() || obstacle.isPresent()) {
+            return round.score(Scores.UNFIT).note(obstacle.orElse(Survey.waitingFor(record, survey.missing())));
         }
         return round.score(score(round, copy, end.isPresent()))
                 .note(end.isPresent() ? "ready to be promoted" : "replaying its WAL");

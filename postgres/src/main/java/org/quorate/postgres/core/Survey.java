@@ -37,7 +37,7 @@ record Survey(SortedMap<String, Long> positions, boolean proven, boolean possibl
     }
 
     /** The primary has every acknowledged commit, and so has one of the members. */
-    private static boolean suffices(PrimaryRecord record, Predicate<String> present) {
+    static boolean suffices(PrimaryRecord record, Predicate<String> present) {
         return present.test(record.primary())
                 || !record.members().isEmpty() && record.members().stream().allMatch(present);
     }

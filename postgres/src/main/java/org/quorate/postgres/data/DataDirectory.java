@@ -61,13 +61,14 @@ public final class DataDirectory {
             return Data.of(content, flags);
         }
         readControl();
-        return new Data(content, control, mark(), flags, timeline(), forks(timeline),
+        int own = timeline();
+        return new Data(content, control, mark(), flags, own, forks(timeline), forks(own).getOrDefault(timeline, 0L),
                 TextFiles.read(data.resolve(SLOTS)).lines().toList());
     }
 
     /** The facts that are left when {@link #observe} has failed. */
     public Data unreadable() {
-        return new Data(Data.Content.OTHER, Control.NONE, mark(), flags(), 0, new TreeMap<>(), List.of());
+        return new Data(Data.Content.OTHER, Control.NONE, mark(), flags(), 0, new TreeMap<>(), 0, List.of());
     }
 
     private Optional<Mark> mark() {

@@ -105,9 +105,19 @@ public final class LocalServer {
         }
         long replaying = found.segment().filter(_ -> data.content() == Data.Content.DATABASE)
                 .map(name -> ControlFile.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
-        return new Server(phase, Files.exists(serving), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
+        return new Server(phase, isOurs(), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
                 new Server.Helpers(receiver(session.isPresent()), found.senders(), replaying), sessions.checkpoints(),
                 session);
+    }
+
+    /** {@code pg_ctl restart} keeps the arguments, and a pid can be used again, so both must match. */
+    private boolean isOurs() {
+        return Files.exists(serving) && postmaster.map(Postmaster::process).map(process -> {
+            // A process that is just exiting has no arguments.
+            String arguments = process.title();
+            return (arguments.isEmpty() || arguments.contains("config_file=" + config.entry()))
+                    && Proc.named(TextFiles.read(serving)).equals(Optional.of(process));
+        }).orElse(true);
     }
 
     /** A receiver's title says "streaming" only after its first new WAL, which an idle primary may never send. */

@@ -30,8 +30,9 @@ class FormsTest {
 
     @ParameterizedTest
     @CsvSource({"4, FOLLOWING, true", "4 promoting, PROMOTING, false", "4 carried 6, CARRIED, true",
-        "4 forked 2, FORKED, false", "4 adopted, ADOPTED, false", "4 restored, RESTORED, true"})
-    void aMarkOfEitherFormatIsReadWhole(String text, Mark.Phase phase, boolean needsSignal) {
+        "4 forked 2, FORKED, false", "4 adopted, ADOPTED, false", "4 restored, RESTORED, true",
+        "4 manual 5, MANUAL, false"})
+    void aMarkOfEachFormatIsReadWhole(String text, Mark.Phase phase, boolean needsSignal) {
         var mark = Mark.parse(text + "\n").orElseThrow();
         assertThat(List.of(mark.generation(), mark.phase(), mark.needsStandbySignal(), mark.text()))
                 .isEqualTo(List.of(4, phase, needsSignal, text));
@@ -39,8 +40,8 @@ class FormsTest {
 
     @ParameterizedTest
     @CsvSource({"'', ABSENT", "empty, EMPTY", "data, DATA", "none, NONE", "replica, REPLICA", "2 primary, PRIMARY",
-        "2 50331968, POSITION"})
-    void aStateOfTheLastReleaseIsReadWhole(String text, NodeState.Kind kind) {
+        "2 50331968, POSITION", "2 manual, MANUAL", "2 followed 50331968, FOLLOWED"})
+    void aStateIsReadWhole(String text, NodeState.Kind kind) {
         assertThat(NodeState.parse(text)).returns(kind, NodeState::kind).returns(text, NodeState::text);
     }
 

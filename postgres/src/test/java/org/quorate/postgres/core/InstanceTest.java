@@ -39,7 +39,7 @@ class InstanceTest {
         var session = new Session(0, wiring.standbys(), List.of(), replay, Optional.empty());
         return new Facts(Optional.of(new ClusterView("a", true, nodes, nodes, record, List.of())),
                 new Data(Data.Content.DATABASE, control, Optional.of(mark), List.of(Data.Flag.STANDBY_SIGNAL), 1,
-                        new TreeMap<>(), List.of()),
+                        new TreeMap<>(), 0, List.of()),
                 new Server(phase, true, false, 5432, wiring, Server.Helpers.NONE, Server.Checkpoints.NONE,
                         Optional.of(session)), Job.NONE, Optional.empty());
     }

@@ -74,7 +74,7 @@ class SlotsTest {
         var view = new ClusterView("b", true, nodes, nodes, PrimaryRecord.parse("1 7 17 5432 1 1 a b").orElseThrow(),
                 List.of(new ClusterView.Value("a", Attribute.SLOTS, list)));
         var data = new Data(Data.Content.DATABASE, Control.NONE, Optional.empty(), List.of(), 1, new TreeMap<>(),
-                known);
+                0, known);
         var server = new Server(Server.Phase.STANDBY, true, false, 5432, Wiring.DETACHED,
                 new Server.Helpers(Server.Receiver.STREAMING, 0, 5 * STEP), Server.Checkpoints.NONE, Optional.empty());
         return new Round(new Options("", "", Options.Synchronous.ON, Duration.ZERO, List.of(), List.of(), 0),

@@ -49,6 +49,7 @@ final class Disk {
         var log = wal.get();
         long end = state == Control.State.SHUT_DOWN ? log.end() : log.endOf(reached);
         return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, 0, end), mark,
-                List.copyOf(flags), log.timeline(), log.forks(timeline), List.of());
+                List.copyOf(flags), log.timeline(), log.forks(timeline),
+                log.forks(log.timeline()).getOrDefault(timeline, 0L), List.of());
     }
 }

@@ -18,6 +18,7 @@ import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Source;
+import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
 
@@ -92,6 +93,21 @@ final class Machine {
         call.ifPresent(current -> call(current.action(), current.candidate(), caller));
     }
 
+    boolean isIn(Phase phase) {
+        return server.filter(running -> running.phase == phase).isPresent();
+    }
+
+    /** Starts a standby with the administrator's own settings, if the directory is fit for that. */
+    void startByHand() {
+        if (disk.flags.contains(Data.Flag.STANDBY_SIGNAL) && !disk.flags.contains(Data.Flag.REWINDING)
+                && !disk.flags.contains(Data.Flag.BACKUP) && disk.staged.isEmpty() && job.equals(Job.NONE)) {
+            world.trace("the administrator starts " + name);
+            server = Optional.of(new ModelServer(world, this, true));
+            server.get().startedByHand = true;
+            server.get().wiring = Wiring.sending(Standbys.NONE, List.of());
+        }
+    }
+
     void crashServer() {
         server = Optional.empty();
     }
@@ -123,7 +139,8 @@ final class Machine {
 
     private Facts observe() {
         var data = disk.observe(view.orElseThrow().record().timeline());
-        return new Facts(view, data, server.map(running -> new Server(running.phase, ours, running.frozen, 5432,
+        return new Facts(view, data, server.map(running -> new Server(running.phase,
+                ours && !running.startedByHand, running.frozen, 5432,
                 knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
                         running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
                 running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
@@ -162,7 +179,7 @@ final class Machine {
                     disk.flags.removeAll(List.of(Data.Flag.PROMOTE_REQUEST, Data.Flag.CLONE_REQUEST));
             case Step.StartServer(boolean asStandby) -> start(asStandby);
             case Step.Configure(var wiring) -> {
-                server.ifPresent(running -> running.wiring = wiring);
+                server.filter(running -> !running.startedByHand).ifPresent(running -> running.wiring = wiring);
                 knowsWiring = true;
             }
             case Step.StopServer(var force) -> {

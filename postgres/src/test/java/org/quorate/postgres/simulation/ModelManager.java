@@ -27,6 +27,8 @@ final class ModelManager {
     private final Deque<List<Order>> plan = new ArrayDeque<>();
     private final List<Order> running = new ArrayList<>();
     private boolean promoted;
+    /** From a pause until each instance has answered the check of the resume. */
+    private boolean paused;
 
     private record Order(Machine machine, Call.Action action, String candidate) {}
 
@@ -35,11 +37,46 @@ final class ModelManager {
     }
 
     boolean isSettled() {
-        return promoted && plan.isEmpty() && running.isEmpty() && failed.isEmpty()
+        return promoted && !paused && plan.isEmpty() && running.isEmpty() && failed.isEmpty()
                 && started.size() == world.machines.size();
     }
 
+    boolean isPaused() {
+        return paused;
+    }
+
+    void pause() {
+        paused = true;
+    }
+
+    /** Checks every instance before anything else is done. */
+    void resume() {
+        var results = new HashMap<Machine, Step.Result>();
+        world.machines.forEach(machine -> machine.call(Call.Action.STATUS, "", result -> {
+            results.put(machine, result);
+            if (results.size() == world.machines.size()) {
+                resumed(results);
+            }
+        }));
+    }
+
+    /** Adopts a role that was changed by hand, if there is one primary and its score allows that. */
+    private void resumed(Map<Machine, Step.Result> results) {
+        paused = false;
+        var old = holder.orElseThrow();
+        var primaries = world.machines.stream().filter(one -> results.get(one) == Step.Result.PRIMARY).toList();
+        if (primaries.size() == 1 && primaries.getFirst() != old && world.score(primaries.getFirst()) >= 0) {
+            demote();
+            promote(primaries.getFirst());
+            results.remove(primaries.getFirst());
+        }
+        world.machines.stream().filter(results::containsKey).forEach(one -> checked(one, one == old, results.get(one)));
+    }
+
     void tick() {
+        if (paused) {
+            return;
+        }
         if (running.isEmpty() && plan.isEmpty()) {
             decide();
         }

@@ -26,6 +26,9 @@ final class ModelServer {
     boolean frozen;
     boolean paused;
     boolean promoting;
+    boolean promotedByHand;
+    /** Whether it lacks the cluster's settings. */
+    boolean startedByHand;
     int checkpointsDue;
     Server.Checkpoints checkpoints = Server.Checkpoints.NONE;
 
@@ -126,7 +129,9 @@ final class ModelServer {
         machine.disk.state = Control.State.IN_PRODUCTION;
         phase = Phase.PRIMARY;
         wasPrimary = true;
-        world.becameWritable(machine);
+        if (!promotedByHand) {
+            world.becameWritable(machine);
+        }
         if (world.strikes(0.1)) {
             machine.crashServer();
         }
@@ -203,7 +208,11 @@ final class ModelServer {
         long confirmed = !commitsWait ? Long.MAX_VALUE : standbys().filter(ModelServer::confirms)
                 .mapToLong(one -> one.link.get().flushed).max().orElse(0);
         while (!waiting.isEmpty() && waiting.getFirst().end() <= confirmed) {
-            world.acknowledge(machine, waiting.removeFirst());
+            if (promotedByHand) {
+                world.administrator.acknowledged(waiting.removeFirst());
+            } else {
+                world.acknowledge(machine, waiting.removeFirst());
+            }
         }
     }
 

@@ -32,6 +32,7 @@ final class World {
     Moment now = Moment.START;
 
     private final ModelManager manager = new ModelManager(this);
+    final Administrator administrator = new Administrator(this, manager);
     private final Deque<String> trace = new ArrayDeque<>();
     private final List<Wal.Entry> acknowledged = new ArrayList<>();
     /** The members whose data an administrator has replaced behind the record's back. */
@@ -67,8 +68,11 @@ final class World {
             stormy = true;
             double faults = 0.002 + random.nextDouble() * 0.03;
             for (int tick = 0; tick < STORM_TICKS; tick++) {
-                if (chance(faults)) {
+                if (strikes(faults)) {
                     strike(machines.get(random.nextInt(machines.size())));
+                } else if (strikes(0.003) && manager.isSettled() && replaced.isEmpty()) {
+                    manager.holder.filter(this::isWritable).ifPresent(primary ->
+                            administrator.begin(primary, machines.get(random.nextInt(machines.size()))));
                 }
                 tick();
             }
@@ -100,6 +104,7 @@ final class World {
 
     private void tick() {
         now = now.plus(TICK);
+        administrator.tick();
         manager.tick();
         for (var machine : machines) {
             if (machine.on) {
@@ -136,6 +141,7 @@ final class World {
 
     private void cutPower(Machine machine) {
         machine.on = false;
+        administrator.lostPower(machine);
         manager.gone(machine);
         if (machines.stream().noneMatch(one -> one.on)) {
             shared = shared.with(durable);
@@ -144,13 +150,24 @@ final class World {
 
     /** An administrator asks for a clone, empties a replica, or restores an old backup there. */
     private void replaceData(Machine machine) {
+        if (administrator.hasPromoted()) {
+            return;
+        }
         if (chance(0.3)) {
             machine.disk.flags.add(Data.Flag.CLONE_REQUEST);
         } else if (manager.isSettled() && manager.holder.filter(one -> one != machine && isWritable(one)).isPresent()) {
-            manager.gone(machine);
-            replaced.add(machine.name);
-            machine.disk = backup.filter(_ -> chance(0.7)).map(Disk::backup).orElseGet(Disk::new);
+            replace(machine, backup.filter(_ -> chance(0.7)).map(Disk::backup).orElseGet(Disk::new));
         }
+    }
+
+    void replace(Machine machine, Disk disk) {
+        manager.gone(machine);
+        replaced.add(machine.name);
+        machine.disk = disk;
+    }
+
+    boolean mayBeRecordsPrimary(Machine machine) {
+        return durable.primary().equals(machine.name) || shared.record().primary().equals(machine.name);
     }
 
     private boolean isWritable(Machine machine) {
@@ -166,6 +183,7 @@ final class World {
 
     void becameWritable(Machine machine) {
         require(manager.holder.equals(Optional.of(machine)), machine.name + " is writable without the lock");
+        acknowledged.addAll(administrator.handOver(machine));
         requireAllCommits(machine);
     }
 
@@ -229,9 +247,12 @@ final class World {
         }
     }
 
+    /** As the agent's {@code stop} does, or a reboot. */
     void withdraw(String node) {
+        boolean keepsState = machine(node).on && shared.state(node).kind() == NodeState.Kind.MANUAL;
         shared = new ClusterView("", true, shared.nodes(), shared.online(), shared.record(),
-                shared.values().stream().filter(value -> !value.node().equals(node)).toList());
+                shared.values().stream().filter(value -> !value.node().equals(node)
+                        || keepsState && value.attribute() == Attribute.STATE).toList());
     }
 
     long score(Machine machine) {
@@ -251,9 +272,9 @@ final class World {
         return random.nextDouble() < probability;
     }
 
-    /** Whether a fault strikes now; none does in the calm at the end. */
+    /** Whether a fault strikes now; none does in the calm at the end, or before the cluster has seen work by hand. */
     boolean strikes(double probability) {
-        return stormy && chance(probability);
+        return stormy && !manager.isPaused() && chance(probability);
     }
 
     void trace(String line) {

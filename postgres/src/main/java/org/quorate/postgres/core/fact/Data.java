@@ -10,10 +10,11 @@ import java.util.TreeMap;
  *
  * @param timeline the newest one of which it has WAL
  * @param forks    where the timeline of the record leaves each of its ancestors; empty until that history is fetched
+ * @param leftAt   where its own timeline leaves that of the record; 0 if that is not among its ancestors
  * @param slots    the replication slots that belong to the primary, and so may be dropped on a replica
  */
 public record Data(Content content, Control control, Optional<Mark> mark, List<Flag> flags, int timeline,
-        SortedMap<Integer, Long> forks, List<String> slots) {
+        SortedMap<Integer, Long> forks, long leftAt, List<String> slots) {
     public Data {
         flags = List.copyOf(flags);
         slots = List.copyOf(slots);
@@ -45,7 +46,7 @@ public record Data(Content content, Control control, Optional<Mark> mark, List<F
 
     /** Without a database. */
     public static Data of(Content content, List<Flag> flags) {
-        return new Data(content, Control.NONE, Optional.empty(), flags, 0, new TreeMap<>(), List.of());
+        return new Data(content, Control.NONE, Optional.empty(), flags, 0, new TreeMap<>(), 0, List.of());
     }
 
     /** Whether the file exists. */

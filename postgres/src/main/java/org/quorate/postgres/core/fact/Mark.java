@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 
 /**
  * The file {@code quorate.generation}, which marks a data directory as the cluster's. Format 1, of release 0.3.0, has
- * the first two phases; format 2 adds the others.
+ * the first two phases; format 3 adds {@link Phase#MANUAL} to those of format 2.
  *
  * @param generation the last one in which the copy followed the primary, or was it
- * @param detail     a number that {@link Phase#CARRIED} and {@link Phase#FORKED} need; else 0
+ * @param detail     a number that some phases need; else 0
  */
 public record Mark(int generation, Phase phase, int detail) {
     private static final Pattern FORM =
-            Pattern.compile("([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored)(?: ([0-9]{1,9}))?)?");
+            Pattern.compile("([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual)(?: ([0-9]{1,9}))?)?");
 
     /** How far the copy can be trusted. */
     public enum Phase {
@@ -35,7 +35,12 @@ public record Mark(int generation, Phase phase, int detail) {
         /** It is to become the database whatever the record says; the generation is the one that it will begin. */
         ADOPTED,
         /** It came from a backup while the record named its node, so it is not the copy that the record means. */
-        RESTORED
+        RESTORED,
+        /**
+         * Somebody has made it writable by hand. The detail is the generation of the record that lacks its commits, or
+         * 0 if its server could acknowledge none.
+         */
+        MANUAL
     }
 
     /** For a phase without a detail. */

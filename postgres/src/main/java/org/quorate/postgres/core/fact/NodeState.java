@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The state that a running instance publishes. Its text is that of release 0.3.0. */
+/** The state that a running instance publishes. Releases before 0.5.0 read the last two kinds as none. */
 public record NodeState(Kind kind, int generation, long position) {
     /** No instance runs. */
     public static final NodeState ABSENT = new NodeState(Kind.ABSENT, 0, 0);
@@ -17,10 +17,10 @@ public record NodeState(Kind kind, int generation, long position) {
     /** The instance receives or replays WAL. */
     public static final NodeState REPLICA = new NodeState(Kind.REPLICA, 0, 0);
 
-    private static final Pattern NUMBERED = Pattern.compile("([0-9]{1,9}) (primary|[0-9]{1,18})");
+    private static final Pattern NUMBERED = Pattern.compile("([0-9]{1,9}) (primary|manual|(followed )?([0-9]{1,18}))");
 
     /** The forms of a state. */
-    public enum Kind { ABSENT, EMPTY, DATA, NONE, REPLICA, POSITION, PRIMARY }
+    public enum Kind { ABSENT, EMPTY, DATA, NONE, REPLICA, POSITION, PRIMARY, MANUAL, FOLLOWED }
 
     /** The instance receives nothing, and its WAL ends at this position. */
     public static NodeState at(int generation, long position) {
@@ -32,6 +32,16 @@ public record NodeState(Kind kind, int generation, long position) {
         return new NodeState(Kind.PRIMARY, generation, 0);
     }
 
+    /** The copy was made writable by hand, and may have commits that no other node has. */
+    public static NodeState manual(int generation) {
+        return new NodeState(Kind.MANUAL, generation, 0);
+    }
+
+    /** The copy has followed such a server, and left the record's timeline at this position. */
+    public static NodeState followed(int generation, long position) {
+        return new NodeState(Kind.FOLLOWED, generation, position);
+    }
+
     /** An unknown text counts as {@link #NONE}. */
     public static NodeState parse(String text) {
         var numbered = NUMBERED.matcher(text);
@@ -40,8 +50,12 @@ public record NodeState(Kind kind, int generation, long position) {
                     .orElse(NONE);
         }
         int generation = Integer.parseInt(numbered.group(1));
-        return numbered.group(2).equals("primary") ? primary(generation)
-                : at(generation, Long.parseLong(numbered.group(2)));
+        return switch (numbered.group(2)) {
+            case "primary" -> primary(generation);
+            case "manual" -> manual(generation);
+            default -> new NodeState(numbered.group(3) == null ? Kind.POSITION : Kind.FOLLOWED, generation,
+                    Long.parseLong(numbered.group(4)));
+        };
     }
 
     /** The inverse of {@link #parse}. */
@@ -51,7 +65,14 @@ public record NodeState(Kind kind, int generation, long position) {
             case EMPTY, DATA, NONE, REPLICA -> kind.name().toLowerCase(Locale.ROOT);
             case POSITION -> generation + " " + position;
             case PRIMARY -> generation + " primary";
+            case MANUAL -> generation + " manual";
+            case FOLLOWED -> generation + " followed " + position;
         };
+    }
+
+    /** Whether the instance has said that others must not count on its copy. */
+    public boolean disclaimsCopy() {
+        return kind == Kind.NONE || kind == Kind.MANUAL || kind == Kind.FOLLOWED;
     }
 
     /** Whether the instance runs, and has a copy that others may count on. */

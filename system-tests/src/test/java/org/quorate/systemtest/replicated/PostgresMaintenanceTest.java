@@ -1,0 +1,46 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
+import static org.quorate.systemtest.replicated.PostgresRecipe.sql;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Needs;
+
+/** Work by hand on the database of docs/postgresql.md, while a client commits. */
+@Tag("installed")
+@Tag("nightly")
+class PostgresMaintenanceTest {
+    @Test
+    void serversThatAreRestartedAndPromotedDuringAPauseLoseNoCommit(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres-maintenance")) {
+            PostgresRecipe.setUp(nodes);
+            Nodes.ALL.forEach(node -> nodes.sh(node, "pg_conftool 15 main set listen_addresses '*'"));
+            try (var commits = new Commits(nodes)) {
+                nodes.sh(1, "quorate service pause db");
+                commits.pauseDuring(() -> {
+                    nodes.sh(2, "pg_ctlcluster 15 main restart");
+                    nodes.sh(1, "pg_ctlcluster 15 main restart; pg_ctlcluster 15 main promote");
+                });
+
+                System.out.println("the resume paused commits for " + commits.pauseDuring(() -> resume(nodes)));
+                assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
+                assertThat(sql(nodes, 1, "show synchronous_standby_names")).contains("node2", "node3");
+
+                commits.pauseDuring(nodes.blade(1)::powerOff);
+                commits.assertNoneLost();
+            }
+        }
+    }
+
+    private static void resume(Nodes nodes) {
+        System.out.println(nodes.run(1, "quorate service resume db"));
+        nodes.await("the cluster's own servers", () -> Nodes.ALL.stream().allMatch(node -> nodes.run(node,
+                "cd /; setpriv --reuid postgres psql -XAtc 'show wal_log_hints'").out().strip().equals("on")));
+    }
+}
