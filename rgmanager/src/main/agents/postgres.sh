@@ -144,7 +144,7 @@ validate() {
     work=$run/work
     log=${QUORATE_ROOT:-}/var/log/cluster/postgres-$name.log
     attributes="postgres-$name-state master-$name note-$name lag-$name readable-$name findings-$name"
-    attributes="$attributes postgres-$name-slots postgres-$name-settings"
+    attributes="$attributes postgres-$name-slots postgres-$name-settings postgres-$name-login"
     # The server's user may be unable to enter the current directory.
     cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"
 }
@@ -220,15 +220,24 @@ stop() {
     [ ! -e "$run/job.lock" ] || prepare_run || return "$OCF_ERR_GENERIC"
     end_processes || return
     if [ -e "$run/started" ] && ! lacks_quorum; then
-        state=$(own_state 2> /dev/null)
-        for attribute in $attributes; do
-            # A copy that was promoted by hand keeps the others from being promoted, also while it is stopped.
-            case $attribute:$state in "postgres-$name-state":*' manual') continue ;; esac
-            crm attribute -l reboot -n "$attribute" -D 2> /dev/null &
-        done
-        wait
+        withdraw 2> /dev/null
     fi
     rm -rf "$run"
+}
+
+withdraw() {
+    for attribute in $attributes; do
+        case $attribute in "postgres-$name-state" | "postgres-$name-login") continue ;; esac
+        crm attribute -l reboot -n "$attribute" -D &
+    done
+    case $(own_state) in
+        # A copy that was promoted by hand keeps the others from being promoted, also while it is stopped.
+        *' manual') ;;
+        # A state without a login would look like an instance that needs the former password.
+        *) crm attribute -l reboot -n "postgres-$name-state" -D &&
+            crm attribute -l reboot -n "postgres-$name-login" -D ;;
+    esac
+    wait
 }
 
 status() {

@@ -11,12 +11,14 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.fact.ClusterView;
+import org.quorate.postgres.core.fact.Password;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.host.Proc;
@@ -27,13 +29,15 @@ import org.quorate.time.Moment;
  * The conversation with the agent, in lines over two FIFOs. The agent runs as root, and does for the supervisor what
  * needs root or rgmanager.
  *
- * <p>The agent sends {@code call TOKEN ACTION INSTANCES PASSWORD [CANDIDATE]}. The supervisor replies with
+ * <p>The agent sends {@code call TOKEN ACTION INSTANCES FORMER_PASSWORD [CANDIDATE]}. The current password precedes
+ * that as {@code password TEXT}, which a supervisor of release 0.4.0 ignores. The supervisor replies with
  * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
  * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
  * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD} and {@code rewinding yes|no}.
  */
 final class AgentLink {
     private static final String CALL = "call ";
+    private static final String PASSWORD = "password ";
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     private final String resource;
@@ -41,6 +45,8 @@ final class AgentLink {
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     /** A call that came while another was in progress. */
     private Optional<String> early = Optional.empty();
+    /** The last current password that the agent has sent. */
+    private volatile Optional<String> password = Optional.empty();
     private Moment lastSent = Clock.MONOTONIC.now();
 
     /** The agent of the current call was killed, and the next one has come. */
@@ -51,15 +57,23 @@ final class AgentLink {
     /**
      * A call of the agent.
      *
-     * @param password empty if the agent has not derived it this time
+     * @param passwords none if the agent has not derived them this time
      */
-    record Request(Call call, Optional<String> password) {}
+    record Request(Call call, Map<Password, String> passwords) {}
 
     AgentLink(String resource, InputStream in, OutputStream out) {
         this.resource = resource;
         this.out = new PrintStream(out, true, UTF_8);
         Thread.ofPlatform().daemon().name("agent").start(() ->
-                new BufferedReader(new InputStreamReader(in, UTF_8)).lines().forEach(lines::add));
+                new BufferedReader(new InputStreamReader(in, UTF_8)).lines().forEach(this::receive));
+    }
+
+    private void receive(String line) {
+        if (line.startsWith(PASSWORD)) {
+            password = Optional.of(line.substring(PASSWORD.length()));
+        } else {
+            lines.add(line);
+        }
     }
 
     /** The next call; empty if none comes in time. */
@@ -71,8 +85,10 @@ final class AgentLink {
         }
         var words = line.split(" ", 6);
         send("begin " + words[1]);
+        var passwords = password.filter(_ -> !words[4].equals("-"))
+                .map(current -> Map.of(Password.FORMER, words[4], Password.CURRENT, current)).orElse(Map.of());
         return Optional.of(new Request(new Call(Call.Action.valueOf(words[2]), words.length > 5 ? words[5].strip() : "",
-                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), Optional.of(words[4]).filter(w -> !w.equals("-"))));
+                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), passwords));
     }
 
     /** Waits, and shows the agent that the call goes on. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
+import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Facts;
@@ -38,6 +39,7 @@ final class CallLoop {
     private final DataDirectory directory;
     private final LocalServer server;
     private final CopyJobs jobs;
+    private final ReplicationAccess access;
     /** The cluster as it was last read, with this supervisor's writes since. */
     private Optional<ClusterView> view = Optional.empty();
     private Optional<Source> source = Optional.empty();
@@ -54,6 +56,7 @@ final class CallLoop {
         directory = new DataDirectory(resource, programs);
         server = new LocalServer(resource, programs, directory);
         jobs = new CopyJobs(resource, programs);
+        access = new ReplicationAccess(resource, server);
     }
 
     /** For any thread. */
@@ -69,12 +72,13 @@ final class CallLoop {
         source = Optional.empty();
         Step.Answer answer;
         try {
-            if (request.password().isPresent()) {
-                server.usePassword(request.password().get());
-            }
+            access.begin(request);
             server.begin();
-            view = agent.read();
+            read(call);
             answer = answer(call);
+            if (call.isCheck()) {
+                publishLogin();
+            }
         } catch (AgentLink.Abandoned _) {
             core.interrupted();
             return;
@@ -84,6 +88,41 @@ final class CallLoop {
         }
         // The end of a copy is as good a reason for a check as the end of the server.
         agent.end(answer, jobs.process().or(server::process));
+    }
+
+    private void read(Call call) throws IOException, InterruptedException, AgentLink.Abandoned {
+        view = agent.read();
+        if (view.isEmpty() || call.action() == Call.Action.DEMOTE || call.action() == Call.Action.STOP) {
+            return;
+        }
+        if (view.get().value(view.get().self(), Attribute.LOGIN).isEmpty() && !publishLogin()) {
+            // A state without that attribute would bring the former password back.
+            view = Optional.empty();
+            return;
+        }
+        try {
+            access.apply(view.get());
+        } catch (IOException failure) {
+            Log.write("cannot update the logins between the nodes: " + Failures.describe(failure));
+        }
+    }
+
+    /** Returns whether the attribute is up to date. A failure is no fault of the server. */
+    private boolean publishLogin() throws InterruptedException, AgentLink.Abandoned {
+        if (view.isEmpty()) {
+            return false;
+        }
+        try {
+            var value = access.attribute(view.get());
+            if (!view.get().value(value.node(), value.attribute()).equals(value.text())) {
+                agent.put(value);
+                view = view.map(cluster -> cluster.with(value));
+            }
+            return true;
+        } catch (IOException failure) {
+            Log.write(Failures.describe(failure));
+            return false;
+        }
     }
 
     private Step.Answer answer(Call call) throws IOException, InterruptedException, AgentLink.Abandoned {
@@ -201,7 +240,7 @@ final class CallLoop {
         agent.pause(Duration.ofNanos(Math.clamp(call.began().until(Clock.MONOTONIC.now()).toNanos() / PAUSES_AN_AGE,
                 SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos())));
         if (cluster) {
-            view = agent.read();
+            read(call);
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Password;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Session;
@@ -18,6 +19,8 @@ import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.data.ControlFile;
 import org.quorate.postgres.data.DataDirectory;
+import org.quorate.postgres.host.Failures;
+import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Proc;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
@@ -47,7 +50,10 @@ public final class LocalServer {
     private Wiring wiring;
     /** A server ignores a reload while its configuration has a mistake, so that is repeated after the correction. */
     private boolean reloadIgnored;
-    private String password = "";
+    /** The sources from which the role is to be admitted. */
+    private List<String> admitted = List.of();
+    /** Why they could not be written the last time; each check would log it again. */
+    private String hbaFailure = "";
 
     /** Takes up a server that runs already. */
     public LocalServer(Resource resource, Programs programs, DataDirectory directory) {
@@ -60,11 +66,37 @@ public final class LocalServer {
         wiring = config.inherited();
     }
 
-    /** Gives libpq the password of the role. */
-    public void usePassword(String current) throws IOException {
-        if (!current.equals(password)) {
-            TextFiles.write(resource.passwordFile(), "*:*:*:" + Resource.ROLE + ":" + current + "\n");
-            password = current;
+    /** Sets the password that {@link #ensureRole} gives the role. */
+    public void wantPassword(Password kind, String text) {
+        sessions.want(new Credential(kind, text));
+    }
+
+    /** The password that the role had at the last check that could tell. */
+    public Optional<Password> acceptedPassword() {
+        return sessions.accepted();
+    }
+
+    /** Admits the role only from these sources, at once or from the next start on. */
+    public void admit(List<String> sources) throws IOException {
+        admitted = sources;
+        locate();
+        if (postmaster.isPresent() && isOurs() && writeHba()) {
+            reload();
+        }
+    }
+
+    /** Returns whether the file has changed. One that cannot be written may admit the nodes as it is. */
+    private boolean writeHba() {
+        try {
+            boolean changed = config.admitRole(directory.version(), admitted);
+            hbaFailure = "";
+            return changed;
+        } catch (IOException failure) {
+            if (!Failures.describe(failure).equals(hbaFailure)) {
+                hbaFailure = Failures.describe(failure);
+                Log.write("cannot admit the nodes in pg_hba.conf: " + hbaFailure);
+            }
+            return false;
         }
     }
 
@@ -94,7 +126,7 @@ public final class LocalServer {
         var phase = phase(data);
         boolean hangs = silent.isPresent() && silent.equals(postmaster.map(Postmaster::process));
         var session = postmaster.filter(_ -> !hangs && (phase == Phase.PRIMARY || phase == Phase.STANDBY))
-                .flatMap(one -> sessions.observe(one, phase == Phase.PRIMARY, Optional.of(password).filter(_ -> check),
+                .flatMap(one -> sessions.observe(one, phase == Phase.PRIMARY, check,
                         found.startup().filter(_ -> found.receiver().isEmpty()).map(startup -> () -> wake(startup))));
         var upkeep = session.flatMap(Session::upkeep).filter(one -> one.mistake().isEmpty());
         if (upkeep.isPresent()) {
@@ -168,6 +200,7 @@ public final class LocalServer {
     public void start(boolean asStandby, String self) throws IOException {
         var command = config.prepare(directory.version(),
                 asStandby ? directory.controlFile().limits() : new TreeMap<>());
+        writeHba();
         config.write(Wiring.DETACHED, self);
         wiring = Wiring.DETACHED;
         var sockets = config.read(directory.version(), List.of("port", "unix_socket_directories"));
@@ -253,9 +286,9 @@ public final class LocalServer {
         postmaster.ifPresent(one -> sessions.checkpoint(one, times));
     }
 
-    /** Creates the role, or gives it the current password. */
+    /** Creates the role, or gives it the wanted password. */
     public void ensureRole() throws IOException {
-        sessions.ensureRole(password);
+        sessions.ensureRole();
     }
 
     /** Ends a pause of the replay. */

@@ -115,12 +115,18 @@ record Queries(Sql sql, int version) {
         return sql.row("select pg_conf_load_time()::text", row -> row.getString(1));
     }
 
+    /** The role's verifier, if it has one. */
+    Optional<String> verifier() throws SQLException {
+        return sql.rows("select rolpassword from pg_authid where rolpassword is not null and rolname = "
+                + Sql.literal(Resource.ROLE), row -> row.getString(1)).stream().findFirst();
+    }
+
     /** The role for streaming, pg_basebackup and pg_rewind. */
-    void ensureRole(String password) throws SQLException {
+    void ensureRole(String verifier) throws SQLException {
         boolean exists = !sql.rows("select from pg_roles where rolname = " + Sql.literal(Resource.ROLE), _ -> 0)
                 .isEmpty();
         sql.run((exists ? "alter" : "create") + " role " + Resource.ROLE + " login replication password "
-                + Sql.literal(password) + "; grant execute on function pg_ls_dir(text, boolean, boolean),"
+                + Sql.literal(verifier) + "; grant execute on function pg_ls_dir(text, boolean, boolean),"
                 + " pg_stat_file(text, boolean), pg_read_binary_file(text),"
                 + " pg_read_binary_file(text, bigint, bigint, boolean) to " + Resource.ROLE);
     }

@@ -39,6 +39,8 @@ final class ServerConfig {
     private final Path file;
     /** Includes the administrator's file, and is written at each start. */
     private final Path base;
+    /** The server's {@code hba_file}, once that was looked up. */
+    private Optional<Path> hba = Optional.empty();
 
     ServerConfig(Resource resource, Programs programs) {
         this.resource = resource;
@@ -82,7 +84,7 @@ final class ServerConfig {
                 // A shutdown waits this long for a replica that hangs.
                 + "wal_sender_timeout = 15s\n");
         useRestoreCommand(own.get("restore_command"));
-        admitRole(Path.of(own.get("hba_file")));
+        hba = Optional.of(Path.of(own.get("hba_file")));
         var settings = new ArrayList<>(FIXED);
         settings.add("restore_command=sh " + shellWord(restoreScript().toString()).replace("%", "%%") + " %f %p %r");
         limits.entrySet().stream().filter(limit -> Long.parseLong(own.get(limit.getKey())) < limit.getValue())
@@ -116,14 +118,13 @@ final class ServerConfig {
         return values;
     }
 
-    private void admitRole(Path rules) throws IOException {
-        String text = Files.readString(rules, ISO_8859_1);
-        if (text.lines().noneMatch(line -> line.split("#", -1)[0].contains(Resource.ROLE))) {
-            // With TLS in the options of the connection, the role is admitted with nothing less.
-            String kind = resource.connection().matches(".*sslmode *= *'?(require|verify).*") ? "hostssl" : "host";
-            programs.output("sed", "-i", "--follow-symlinks",
-                    "1i " + kind + " replication,postgres " + Resource.ROLE + " all scram-sha-256", rules.toString());
+    /** Returns whether the server must read its files again. */
+    boolean admitRole(int version, List<String> sources) throws IOException {
+        if (hba.isEmpty()) {
+            hba = Optional.of(Path.of(read(version, List.of("hba_file")).get("hba_file")));
         }
+        // With TLS in the options of the connection, the role is admitted with nothing less.
+        return HbaFile.update(hba.get(), sources, resource.connection().matches(".*sslmode *= *'?(require|verify).*"));
     }
 
     private Path restoreScript() {

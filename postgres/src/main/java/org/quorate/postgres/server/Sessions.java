@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.quorate.postgres.core.fact.Password;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Session;
 import org.quorate.postgres.core.fact.Standbys;
@@ -35,7 +36,11 @@ final class Sessions {
     /** The last failure that was logged. */
     private String logged = "";
     /** The password that the role was given over this connection. */
-    private String password = "";
+    private Optional<Credential> given = Optional.empty();
+    /** The one that it should have; empty until the agent has sent it. */
+    private Optional<Credential> wanted = Optional.empty();
+    /** The one that it was last seen to have. */
+    private Optional<Password> accepted = Optional.empty();
     /** It is read once in a check, and again after an order. */
     private Optional<Upkeep> upkeep = Optional.empty();
     private volatile Server.Checkpoints checkpoints = Server.Checkpoints.NONE;
@@ -57,11 +62,10 @@ final class Sessions {
     /**
      * The server's answers; empty if it gives none.
      *
-     * @param current the password, if slots and settings are wanted too
-     * @param wake    wakes the startup process, if that is to be trusted with the end of the WAL
+     * @param check whether slots and settings are wanted too
+     * @param wake  wakes the startup process, if that is to be trusted with the end of the WAL
      */
-    Optional<Session> observe(Postmaster postmaster, boolean primary, Optional<String> current,
-            Optional<BooleanSupplier> wake) {
+    Optional<Session> observe(Postmaster postmaster, boolean primary, boolean check, Optional<BooleanSupplier> wake) {
         if (Clock.MONOTONIC.now().isBefore(notBefore)) {
             return Optional.empty();
         }
@@ -70,8 +74,11 @@ final class Sessions {
             if (fresh) {
                 queries = Optional.of(new Queries(connect(postmaster, LIMIT), directory.version()));
             }
-            if (current.isPresent() && upkeep.isEmpty()) {
-                upkeep = Optional.of(queries.get().upkeep(current.get().equals(password), resource.work().getParent(),
+            if (check && upkeep.isEmpty()) {
+                accepted = queries.get().verifier().map(Credential::kindOf);
+                boolean current = wanted.isEmpty()
+                        || given.equals(wanted) && accepted.equals(wanted.map(Credential::kind));
+                upkeep = Optional.of(queries.get().upkeep(current, resource.work().getParent(),
                         primary ? new TreeMap<>() : directory.controlFile().limits()));
             }
             var session = primary ? queries.get().sending(upkeep)
@@ -134,9 +141,18 @@ final class Sessions {
         }
     }
 
-    void ensureRole(String current) throws IOException {
-        give(all -> all.ensureRole(current));
-        password = current;
+    void want(Credential credential) {
+        wanted = Optional.of(credential);
+    }
+
+    Optional<Password> accepted() {
+        return accepted;
+    }
+
+    void ensureRole() throws IOException {
+        give(all -> all.ensureRole(wanted.orElseThrow().verifier()));
+        given = wanted;
+        accepted = wanted.map(Credential::kind);
     }
 
     /** See {@link Queries#receives}; false without a connection. */
@@ -201,7 +217,7 @@ final class Sessions {
     void close() {
         queries.ifPresent(all -> all.sql().close());
         queries = Optional.empty();
-        password = "";
+        given = Optional.empty();
         forgetUpkeep();
     }
 }

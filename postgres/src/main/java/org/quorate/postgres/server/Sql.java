@@ -20,7 +20,7 @@ final class Sql implements AutoCloseable {
             set default_transaction_isolation = 'read committed'; set statement_timeout = 0;
             set idle_session_timeout = 0; set log_statement = none; set log_min_duration_statement = -1;
             set log_min_duration_sample = -1; set log_transaction_sample_rate = 0; set log_duration = off;
-            set log_min_error_statement = panic; set password_encryption = 'scram-sha-256'; set jit = off""";
+            set log_min_error_statement = panic; set pg_stat_statements.track_utility = off; set jit = off""";
 
     private final Connection connection;
 

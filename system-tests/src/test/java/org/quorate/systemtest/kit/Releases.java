@@ -15,6 +15,8 @@ public final class Releases {
     public static final String SECOND = "3aa7ea56";
     /** The commit of 0.3.0. */
     public static final String THIRD = "d4624bc0";
+    /** The commit of 0.4.0. */
+    public static final String FOURTH = "75eab6d6";
     /** The last release, which today's build must stay compatible with. It moves at each release. */
     public static final String LAST = THIRD;
 

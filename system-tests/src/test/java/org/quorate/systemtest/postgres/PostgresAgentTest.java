@@ -36,6 +36,20 @@ class PostgresAgentTest extends OnPostgresNodes {
     }
 
     @Test
+    void thePasswordIsInNoStatement() throws IOException {
+        create(2, "on");
+        // Newer versions show the statement in its parse tree, as an extension for auditing would.
+        a.configure("shared_preload_libraries = 'pg_stat_statements, passwordcheck'", "log_statement = all",
+                "debug_print_parse = on", "debug_pretty_print = off");
+        cluster.form();
+
+        assertThat(a.accepts(b.password())).isTrue();
+        assertThat(a.sql("create extension pg_stat_statements; select query from pg_stat_statements"))
+                .contains("pg_stat_replication").doesNotContain(b.password(), "SCRAM");
+        assertThat(a.log().contains(b.password())).as("the log has the password").isFalse();
+    }
+
+    @Test
     void laggingReplicaFetchesTheCommitsAndTheOldPrimaryIsRewound() throws IOException {
         create(3, "on").form();
         b.stopReceiving();

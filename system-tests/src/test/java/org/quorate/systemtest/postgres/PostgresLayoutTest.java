@@ -219,6 +219,44 @@ class PostgresLayoutTest extends OnPostgresNodes {
     }
 
     @Test
+    void aRollingUpgradeReplacesThePasswordAndEndsNoConnection() throws IOException {
+        create(3, "on");
+        cluster.sh("mkdir old && cd " + Releases.tree(Releases.FOURTH)
+                + " && cp -a --parents usr/lib/quorate usr/libexec usr/share/cluster " + folder + "/old");
+        Stream.of(a, b, c).forEach(node -> node.tree = folder.resolve("old"));
+        cluster.form();
+        String former = b.password();
+
+        b.tree = folder;
+        b.restart();
+        cluster.awaitSynchronous(b);
+        switchOver(a, b);
+        a.tree = folder;
+        a.restart();
+        c.succeeds("stop");
+        cluster.awaitSynchronous(a);
+        assertThat(b.accepts(former)).as("while no old instance runs").isFalse();
+        c.succeeds("start");
+        cluster.awaitSynchronous(c);
+        assertThat(b.accepts(former)).as("when one is back").isTrue();
+        cluster.checkUntil(() -> b.sql("select count(*) from pg_replication_slots where active").equals("2"));
+        String senders = b.sql("select pid from pg_stat_replication order by 1");
+
+        c.tree = folder;
+        cluster.sh("touch usr/lib/quorate/contents");
+        cluster.checkUntil(() -> Stream.of(a, b, c).noneMatch(node -> node.accepts(former)));
+
+        assertThat(b.sql("select pid from pg_stat_replication order by 1")).isEqualTo(senders);
+        assertThat(List.of(a, b, c)).allMatch(node -> node.sql("select auth_method from pg_hba_file_rules"
+                + " where address = 'all'").equals("reject"));
+        b.sql("insert into t values (1)");
+        b.cutPower();
+        cluster.promote(c);
+        cluster.checkUntil(() -> c.sql("select count(*) from pg_stat_replication").equals("1"));
+        assertThat(c.rows()).isEqualTo("1");
+    }
+
+    @Test
     void takesOverFromTheLastReleaseNodeByNode() throws IOException {
         create(3, "on");
         // That release's rgmanager has no --snapshot.

@@ -252,6 +252,17 @@ final class PostgresNodes implements AutoCloseable {
             return outcome.out().strip();
         }
 
+        /** The password that its supervisor uses for the first node. */
+        String password() {
+            return sh("sed 's/.*://; q' " + root + "/run/quorate-postgres/db/work/password");
+        }
+
+        /** Whether the replication role can log in to its server with this password. */
+        boolean accepts(String password) {
+            return run(List.of("psql", "-Xw", "-h", name, "-p", String.valueOf(Loopback.PORT), "-c", "select",
+                    "postgres", "quorate_replication"), Map.of("PGPASSWORD", password)).status() == 0;
+        }
+
         /** The error instead, while its server accepts no connections. */
         String rows() {
             var outcome = sql("select string_agg(i::text, ' ' order by i) from t", 60);

@@ -6,6 +6,7 @@ import static org.quorate.systemtest.replicated.PostgresRecipe.sql;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ class PostgresMaintenanceTest {
         try (var nodes = new Nodes(folder, "postgres-maintenance")) {
             PostgresRecipe.setUp(nodes);
             Nodes.ALL.forEach(node -> nodes.sh(node, "pg_conftool 15 main set listen_addresses '*'"));
+            assertOnlyNodesAreAdmitted(nodes);
             try (var commits = new Commits(nodes)) {
                 nodes.sh(1, "quorate service pause db");
                 commits.pauseDuring(() -> {
@@ -36,6 +38,20 @@ class PostgresMaintenanceTest {
                 commits.assertNoneLost();
             }
         }
+    }
+
+    /** node3 connects from an address that cluster.conf does not name, as over a second link. */
+    private static void assertOnlyNodesAreAdmitted(Nodes nodes) {
+        nodes.sh(3, """
+                set -- $(ip route get "$(getent ahostsv4 node1 | sed 's/ .*//; q')")
+                ip address add "${1%.*}.77/32" dev "$3"
+                ip route add "$1" dev "$3" src "${1%.*}.77" table 77
+                ip rule add ipproto tcp dport 5432 table 77""");
+        sql(nodes, 1, "select pg_terminate_backend(pid) from pg_stat_replication where application_name = 'node3'");
+        nodes.await("the new address", () -> sql(nodes, 1, "select client_addr from pg_stat_replication")
+                .contains(".77"));
+        assertThat(nodes.site().client().run(Duration.ofSeconds(30), "sh", "-c", "psql -Xw -h " + Nodes.ADDRESS
+                + " postgres quorate_replication 2>&1").out()).contains("pg_hba.conf rejects connection");
     }
 
     private static void resume(Nodes nodes) {

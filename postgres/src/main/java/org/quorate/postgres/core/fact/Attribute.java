@@ -17,7 +17,9 @@ public enum Attribute {
     /** The primary's replication slots. */
     SLOTS("postgres-", "-slots"),
     /** A digest of each setting in the node's configuration files. */
-    SETTINGS("postgres-", "-settings");
+    SETTINGS("postgres-", "-settings"),
+    /** The password that the node's server accepts, by its name, and then the node's addresses. */
+    LOGIN("postgres-", "-login");
 
     private final String prefix;
     private final String suffix;

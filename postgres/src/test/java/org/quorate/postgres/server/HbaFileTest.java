@@ -1,0 +1,36 @@
+package org.quorate.postgres.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HbaFileTest {
+    private static final Map<String, String> LINES = Map.of(
+            "clients", "host all all all scram-sha-256 # not for quorate_replication",
+            "old", "host replication,postgres quorate_replication all scram-sha-256",
+            "own", "host replication,postgres quorate_replication samenet scram-sha-256",
+            "node", "host replication,postgres quorate_replication ::a/128 scram-sha-256 # written by the cluster",
+            "gone", "host replication,postgres quorate_replication ::b/128 scram-sha-256 # written by the cluster",
+            "reject", "host replication,all quorate_replication all reject # written by the cluster");
+
+    private static List<String> lines(String names) {
+        return Stream.of(names.split(" ")).map(LINES::get).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        clients                  | node reject clients
+        old clients              | node reject clients
+        clients gone node reject | clients node reject
+        own clients              | own clients
+        node reject clients own  | node clients own
+        """)
+    void onlyTheClustersLinesChange(String before, String after) {
+        assertThat(List.of(before, after)).allSatisfy(names ->
+                assertThat(HbaFile.admitting(lines(names), List.of("::a/128"), false)).isEqualTo(lines(after)));
+    }
+}
