@@ -2,6 +2,7 @@
 # postgres-8: a PostgreSQL server of any version; the name is that of old configurations.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 . "$here/server-shellfuncs"
 
 meta_data() {
@@ -108,7 +109,7 @@ start() {
     make_folder || return "$OCF_ERR_GENERIC"
     # Its own lock names a process of the node that it ran on before; here that number may be anybody's.
     if [ -z "$(users_of_data)" ]; then
-        rm -f "$data/postmaster.pid"
+        as_user "$owner" rm -f "$data/postmaster.pid"
     fi
     addresses=$(joined , $(service_addresses))
     with_options launch "$owner" "$program" -c config_file="$config" ${addresses:+-c listen_addresses="$addresses"}
@@ -145,7 +146,7 @@ ready() {
         listens || return 1
     fi
     [ "${OCF_CHECK_LEVEL:-0}" -ge 10 ] && [ -n "$sockets" ] && command -v pg_isready > /dev/null || return 0
-    pg_isready -q -h "$sockets" -p "$port" -t 5
+    (cd / && as_user "$owner" pg_isready -q -h "$sockets" -p "$port" -t 5)
 }
 
 # INT ends the clients' sessions, TERM would wait for them. QUIT leaves the work to recovery.

@@ -3,6 +3,7 @@
 # shellcheck disable=SC2034,SC2154
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/path-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -191,7 +192,7 @@ start() {
         ocf_log err "user=\"$owner\": there is no such user; install PostgreSQL"
         return "$OCF_ERR_INSTALLED"
     fi
-    for directory in "$data" ${OCF_RESKEY_wal_directory:+"$OCF_RESKEY_wal_directory"}; do
+    for directory in "$OCF_RESKEY_data" ${OCF_RESKEY_wal_directory:+"$OCF_RESKEY_wal_directory"}; do
         hand_over "$directory" || return "$OCF_ERR_GENERIC"
     done
     prepare_run && : > "$run/started" || return "$OCF_ERR_GENERIC"
@@ -200,8 +201,8 @@ start() {
 
 # hand_over DIRECTORY: gives a missing or empty one, such as a new file system, to the server's user.
 hand_over() {
-    if [ ! -L "$1" ] && [ -z "$(find "$1" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit 2> /dev/null)" ]; then
-        install -d -m 700 -o "$owner" -g "$(id -g "$owner")" "$1"
+    if [ ! -e "$1" ] || is_empty "$1"; then
+        make_directory_for "$owner" 700 "$1"
     fi
 }
 
