@@ -44,6 +44,7 @@ XML
 }
 
 kind=postgres-8
+action=${1:-}
 
 validate() {
     instance_folder || return
@@ -56,6 +57,8 @@ validate() {
         ocf_log err "postmaster_options=\"$OCF_RESKEY_postmaster_options\": a quote is not closed"
         return "$OCF_ERR_ARGS"
     fi
+    data=''
+    [ "$action" != ready ] || ! is_brought "$config" || return 0
     # The configuration may lie apart from the data; then it is what says where they are.
     data=$(sed -n "s/^[[:blank:]]*data_directory[[:blank:]=]*'\([^']*\)'.*/\1/p" "$config" 2> /dev/null | tail -n 1)
     [ -n "$data" ] || with_options find_data_folder
@@ -101,6 +104,21 @@ equipment() {
         ocf_log err "postmaster_user=\"$owner\": there is no such user"
         return "$OCF_ERR_CONFIGURED"
     fi
+}
+
+# The version is unknown while the data is on a service's file system.
+check_needs() {
+    needs_user "$owner"
+    needs_file "$config"
+    version=''
+    [ -z "$data" ] || is_brought "$data" || read -r version 2> /dev/null < "$data/PG_VERSION"
+    case $version in
+        [0-9].[0-9] | [0-9][0-9])
+            needs_program "/usr/lib/postgresql/$version/bin/postgres" "/usr/pgsql-$version/bin/postgres" \
+                postgres postmaster
+            ;;
+        *) needs_program postgres postmaster /usr/lib/postgresql/*/bin/postgres /usr/pgsql-*/bin/postgres ;;
+    esac
 }
 
 start() {

@@ -110,11 +110,15 @@ meta_data() {
     <action name="meta-data" timeout="5"/>
     <action name="validate-all" timeout="5"/>
   </actions>
+  <special tag="rgmanager">
+    <attributes ready="1"/>
+  </special>
 </resource-agent>
 XML
 }
 
 OCF_RUNNING_PRIMARY=8
+action=${1:-}
 
 validate() {
     name=${OCF_RESKEY_name:-} data=${OCF_RESKEY_data:-} owner=${OCF_RESKEY_user:-postgres}
@@ -140,7 +144,7 @@ validate() {
     is_count "$max_lag" || invalid "max_lag=\"$max_lag\": give a number of MiB" || return
     { is_count "$role_port" && [ "$role_port" -le 65535 ]; } ||
         invalid "role_port=\"$role_port\": give a port, or 0 for none" || return
-    data=$(readlink -m "$data")
+    [ "$action" = ready ] || data=$(readlink -m "$data")
     run=${QUORATE_ROOT:-}/run/quorate-postgres/$name
     work=$run/work
     log=${QUORATE_ROOT:-}/var/log/cluster/postgres-$name.log
@@ -157,6 +161,25 @@ is_count() {
 invalid() {
     ocf_log err "$1"
     return "$OCF_ERR_ARGS"
+}
+
+# The programs are where the supervisor's class Programs looks. An empty replica does not know its version yet.
+check_needs() {
+    needs_user "$owner"
+    needs_file "$secret"
+    needs_program setpriv
+    needs_program "$programs/postgres-supervisor"
+    version=''
+    is_brought "$data" || read -r version 2> /dev/null < "$data/PG_VERSION"
+    if [ -n "${OCF_RESKEY_bindir:-}" ]; then
+        needs_program "$OCF_RESKEY_bindir/postgres"
+    elif is_count "$version"; then
+        needs_program "/usr/lib/postgresql/$version/bin/postgres" "/usr/pgsql-$version/bin/postgres" /usr/bin/postgres
+    else
+        needs_program /usr/bin/postgres /usr/lib/postgresql/*/bin/postgres /usr/pgsql-*/bin/postgres
+    fi
+    # A clone brings a file that is in the data directory.
+    case ${OCF_RESKEY_config_file:-} in '' | "${data%/}"/*) ;; *) needs_file "$OCF_RESKEY_config_file" ;; esac
 }
 
 # delegate ACTION [CANDIDATE]: returns the supervisor's answer.

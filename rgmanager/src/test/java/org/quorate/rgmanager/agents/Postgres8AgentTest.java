@@ -67,6 +67,19 @@ class Postgres8AgentTest extends ServerAgentFixture {
         node.sh("kill $(cat " + folder + "/other)");
     }
 
+    @Test
+    void readyWantsTheVersionOfTheDataUnlessAServiceMountsThat() throws IOException {
+        assumeTrue(Files.isDirectory(Path.of("/usr/lib/postgresql")), "needs postgresql");
+        Files.writeString(folder.resolve("PG_VERSION"), "99\n");
+        var attributes = Map.of("config_file", folder + "/absent.conf", "postmaster_options", "-D " + folder,
+                "postmaster_user", "absent");
+
+        assertThat(node.agent("postgres-8", "ready", attributes).output().lines()).containsExactly("lacks user absent",
+                "lacks " + folder + "/absent.conf", "lacks program /usr/lib/postgresql/99/bin/postgres");
+        assertThat(node.agent("postgres-8", "ready", attributes, "QUORATE_MOUNTS", folder.toString()).output().lines())
+                .containsExactly("lacks user absent");
+    }
+
     /** Its restore command holds up the recovery until the agent has run out of time once. */
     @Test
     void postgresMayRecoverForLongerThanItMayTakeToStart() throws IOException {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.systemtest.postgres.PostgresNodes.Outcome;
 
 /** The directories and programs that the agent needs. Each node's own directory belongs to the database's user. */
 @Tag("installed")
@@ -32,5 +33,21 @@ class PostgresPathsTest extends OnPostgresNodes {
         assertThat(a.call("start", Map.of("data", a.root + "/missing", "wal_directory", folder + "/system/empty"))
                 .status()).as("a link to the user's own directory, and a path of root's").isZero();
         assertThat(cluster.sh("stat -c '%U %a' system/*").lines()).containsOnly("postgres 700");
+    }
+
+    @Test
+    void readyNamesWhatIsMissingAndChangesNothing() throws IOException {
+        create(2, "on");
+        assertThat(List.of(a, b)).allSatisfy(node ->
+                assertThat(node.call("ready", Map.of("bindir", ""))).isEqualTo(new Outcome(0, "")));
+
+        a.asOwner("echo 99 > data/PG_VERSION");
+        assertThat(a.call("ready", Map.of("bindir", "", "user", "absent", "config_file", "/absent.conf")))
+                .isEqualTo(new Outcome(5, """
+                        lacks user absent
+                        lacks program /usr/lib/postgresql/99/bin/postgres
+                        lacks /absent.conf
+                        """));
+        assertThat(a.root.resolve("run/quorate-postgres")).doesNotExist();
     }
 }
