@@ -311,6 +311,14 @@ class WorkByHandTest {
     }
 
     @Test
+    void aScriptThatExitsEarlyOnOneNodeIsNotAdoptedThere() {
+        cluster = new ServiceWorld(central, service(APP).replace("recovery=", "autostart='0' recovery="));
+        cluster.world.exitCodes.put("status script:app on 3", 0);
+        cluster.pass(30);
+        assertThat(cluster.act(ENABLE, "a", 1).owner()).isEqualTo(1);
+    }
+
+    @Test
     void aScriptOfSeveralServicesIsNotProbed() {
         boot("<resources>" + APP + "</resources><service name='a'><script ref='app'/></service>"
                 + "<service name='b' autostart='0'><script ref='app'/></service>");

@@ -39,7 +39,8 @@ class StrayCopiesTest extends OneCluster {
                 start | demote) echo 0 > /run/db ;;
                 promote) echo 8 > /run/db ;;
                 stop) [ ! -e /run/db ] || mv /run/db /run/db.stopped ;;
-                monitor) [ -e /run/db ] || exit 7; crm_master -l reboot -v 5; exit "$(cat /run/db)" ;;
+                monitor) [ -e /run/db ] || exit 7; [ "$OCF_RESKEY_CRM_meta_interval" != 0 ] || exit 0
+                    crm_master -l reboot -v 5; exit "$(cat /run/db)" ;;
             esac
             END
             chmod +x /etc/program /usr/lib/ocf/resource.d/test/Db

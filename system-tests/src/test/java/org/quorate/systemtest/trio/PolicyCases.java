@@ -34,6 +34,7 @@ interface PolicyCases extends Cases {
         assertThat(trio().state("service:away")).isEqualTo("stopped");
         trio().says(1, 0, "Local machine disabling service:away...Success", "-d", "away");
         trio().unshare("away.start");
+        trio().clusvcadm(1, "--reset-failures", "away").text();
         for (String name : List.of("off", "away")) {
             trio().says(1, 0, "Local machine trying to enable service:" + name + "...Success\nservice:" + name
                     + " is now running on amcluster1", "-e", name);

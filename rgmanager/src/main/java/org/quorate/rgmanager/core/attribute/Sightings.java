@@ -1,8 +1,5 @@
 package org.quorate.rgmanager.core.attribute;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +21,9 @@ import org.quorate.wire.internal.Sighting;
  */
 public final class Sightings {
     private static final String PREFIX = "#seen-";
-    /** Format 1: kind, since, version, the URL-encoded resource, and the agent's output. */
+    /** Format 1: kind, since, version, the resource with its spaces and percent signs escaped, and the output. */
     private static final Pattern VALUE = Pattern.compile("1 (" + Stream.of(Sighting.Kind.values()).map(Enum::name)
-            .collect(Collectors.joining("|")) + ") (\\d{1,18}) (-?\\d{1,10}) (\\S*) (.*)", Pattern.DOTALL);
+            .collect(Collectors.joining("|")) + ") (\\d{1,18}) (-?\\d{1,10}) ([^ ]*) (.*)", Pattern.DOTALL);
 
     private final AttributeTable table;
     /** By service and the attribute's name; follows the table, and has no empty entry. */
@@ -50,7 +47,7 @@ public final class Sightings {
     /** The passing value that holds a sighting. */
     public static NodeAttribute attribute(Sighting seen) {
         return passing(seen, "1 " + seen.kind() + " " + seen.since() + " " + seen.version() + " "
-                + URLEncoder.encode(seen.resource(), StandardCharsets.UTF_8) + " " + seen.output());
+                + seen.resource().replace("%", "%25").replace(" ", "%20") + " " + seen.output());
     }
 
     /** The passing value that withdraws it. */
@@ -68,7 +65,7 @@ public final class Sightings {
         return Optional.of(name).filter(_ -> name.startsWith(PREFIX)).map(_ -> VALUE.matcher(value))
                 .filter(Matcher::matches).map(fields -> new Sighting(serviceOf(name),
                         Integer.parseInt(name.split("-", 4)[2]), Sighting.Kind.valueOf(fields.group(1)),
-                        URLDecoder.decode(fields.group(4), StandardCharsets.UTF_8), Long.parseLong(fields.group(2)),
+                        fields.group(4).replace("%20", " ").replace("%25", "%"), Long.parseLong(fields.group(2)),
                         Integer.parseInt(fields.group(3)), fields.group(5)));
     }
 

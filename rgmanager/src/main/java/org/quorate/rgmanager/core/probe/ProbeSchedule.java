@@ -8,6 +8,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -47,8 +48,9 @@ final class ProbeSchedule {
 
     /** This manager has joined, after it had stopped these services on its node. */
     void joined(Predicate<ServiceName> cleaned) {
-        context.declared().stream().filter(cleaned).filter(service -> context.record(service).is(STARTED)
-                || standing(service).isPresent()).forEach(this::calibrate);
+        // A false stray copy holds up its service, so those come first.
+        context.declared().stream().filter(cleaned).sorted(Comparator.comparing(service -> standing(service).isEmpty()))
+                .forEach(this::calibrate);
         context.declared().stream().filter(service -> standing(service).isPresent())
                 .forEach(service -> prober.probe(service, ProbePurpose.SURVEY));
     }

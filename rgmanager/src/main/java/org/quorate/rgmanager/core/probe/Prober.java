@@ -145,9 +145,12 @@ final class Prober {
             return;
         }
         var scope = run.scope;
-        var call = WalkStep.RunAgent.search(run.left.element()).orElseThrow().asProbe();
+        var use = run.left.element();
+        // Some agents tell the role of a running instance only in an ordinary check.
+        var call = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
+                ? WalkStep.RunAgent.of(use, "status", 0) : WalkStep.RunAgent.search(use)).orElseThrow().asProbe();
         var caller = Probes.caller(scope.service());
-        if (run.left.element().role() == Role.REPLICA) {
+        if (use.role() == Role.REPLICA) {
             context.calls().beginFor(scope.instance(), caller, new PlanVariables(scope.by(), scope.service(),
                     context.self()).withSiblings(call), AgentPriority.RECOVERY, context.calls().ticket());
         } else {

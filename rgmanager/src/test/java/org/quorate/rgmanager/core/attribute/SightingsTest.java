@@ -14,9 +14,9 @@ import org.quorate.wire.internal.Sighting;
 class SightingsTest {
     @Test
     void readsFormatOne() {
-        assertThat(Sightings.parse("#seen-start-2-service:a-b", "1 START_FAILED 17 4 service%3Aa-b%2Fip%3A1 no link"))
-                .contains(new Sighting(ServiceName.parse("a-b"), 2, Sighting.Kind.START_FAILED, "service:a-b/ip:1", 17,
-                        4, "no link"));
+        assertThat(Sightings.parse("#seen-start-2-service:a-b", "1 START_FAILED 17 4 service:a-b/fs:x%20y no link"))
+                .contains(new Sighting(ServiceName.parse("a-b"), 2, Sighting.Kind.START_FAILED, "service:a-b/fs:x y",
+                        17, 4, "no link"));
     }
 
     @ParameterizedTest
@@ -28,7 +28,7 @@ class SightingsTest {
     @Test
     void keepsAnyText() {
         var random = new Random(1);
-        String letters = "a -+%/:#\n\t数";
+        String letters = "a205 -+%/:#\n\t数";
         Supplier<String> text = () -> random.ints(random.nextInt(9), 0, letters.length())
                 .mapToObj(at -> letters.substring(at, at + 1)).collect(Collectors.joining());
         for (int round = 0; round < 500; round++) {
