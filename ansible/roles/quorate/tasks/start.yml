@@ -1,6 +1,5 @@
 ---
-# Exit status 5 means that the node runs, but the cluster is not known to have settled. Members of 0.3.0 cannot tell
-# that, so the check that follows decides.
+# Exit status 5 means that the node runs, but the cluster is not known to have settled. The next check decides.
 - name: Run quorate start
   ansible.builtin.command: quorate start
   delegate_to: "{{ _quorate_node }}"

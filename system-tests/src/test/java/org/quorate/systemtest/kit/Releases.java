@@ -18,7 +18,7 @@ public final class Releases {
     /** The commit of 0.4.0. */
     public static final String FOURTH = "75eab6d6";
     /** The last release, which today's build must stay compatible with. It moves at each release. */
-    public static final String LAST = THIRD;
+    public static final String LAST = FOURTH;
 
     private static final int TOO_SHORT = 3;
 
