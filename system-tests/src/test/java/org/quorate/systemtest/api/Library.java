@@ -43,6 +43,13 @@ record Library(Path jar, List<Path> dependencies) {
         return new Library(jar, dependencies);
     }
 
+    /** All jars of an installed tree. */
+    static List<Path> jarsOf(Path tree) throws IOException {
+        try (var files = Files.walk(tree)) {
+            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+        }
+    }
+
     private static void run(String tool, List<String> arguments) {
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
@@ -52,10 +59,14 @@ record Library(Path jar, List<Path> dependencies) {
 
     /** A loader that sees this version, and not the one that the tests run with. */
     URLClassLoader loader() throws IOException {
+        return new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader());
+    }
+
+    URL[] urls() throws IOException {
         var urls = new ArrayList<>(List.of(jar.toUri().toURL()));
         for (Path dependency : dependencies) {
             urls.add(dependency.toUri().toURL());
         }
-        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        return urls.toArray(URL[]::new);
     }
 }
