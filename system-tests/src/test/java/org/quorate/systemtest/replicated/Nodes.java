@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ final class Nodes implements AutoCloseable {
 
     static final String STOP_DAEMONS = "for one in rgmanager fenced cman ccsd; do /etc/init.d/$one stop; done";
     static final String START_DAEMONS = "for one in ccsd cman fenced rgmanager; do /etc/init.d/$one start; done";
+    private static final Path DISKS = Build.HOME.resolve("system-tests/src/test/site/replicated");
     private static final Duration LIMIT = Duration.ofSeconds(180);
 
     private final Site site;
@@ -32,10 +34,23 @@ final class Nodes implements AutoCloseable {
 
     /** Powers the nodes on. Their logs go to {@code target/replicated/NAME} at the end. */
     Nodes(Path folder, String name) throws IOException {
+        this(Build.TREE, DISKS, folder, name);
+    }
+
+    private Nodes(Path tree, Path disks, Path folder, String name) throws IOException {
         Needs.root();
-        site = Sites.installed(folder, Build.HOME.resolve("system-tests/src/test/site/replicated"), ALL.size());
+        Needs.tree();
+        site = Sites.build(new Site.Plan(Build.HOME, tree, disks, ALL.size(), folder.resolve("claim"), false));
         reports = Build.HOME.resolve("system-tests/target/replicated").resolve(name);
         site.blades().forEach(Blade::powerOn);
+    }
+
+    /** Nodes that each have a tree on their own disk, where a test can replace it. */
+    static Nodes withCopiesOf(Path tree, Path folder, String name) throws IOException {
+        Path disk = Files.createDirectories(folder.resolve("disks/disk"));
+        Output.of(LIMIT, List.of("cp", "-a", tree + "/.", disk.toString())).text();
+        Output.of(LIMIT, List.of("cp", "-RLp", DISKS + "/disk/.", disk.toString())).text();
+        return new Nodes(Files.createDirectories(folder.resolve("none")), disk.getParent(), folder, name);
     }
 
     /** Waits for the daemons. Tests change the servers' files, so these must not be the machine's own. */

@@ -1,0 +1,79 @@
+package org.quorate.systemtest.replicated;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.system.Version;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Releases;
+
+/** Three nodes of the last release are upgraded one at a time, while a client writes to their database. */
+@Tag("installed")
+class PostgresUpgradeTest {
+    @Test
+    void losesNoCommitAndBreaksNoScript(@TempDir Path folder) throws Exception {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = Nodes.withCopiesOf(Releases.tree(Releases.LAST), folder, "upgrade")) {
+            PostgresRecipe.setUp(nodes);
+            var before = ScriptedCalls.on(nodes);
+
+            try (var commits = new Commits(nodes)) {
+                upgradeUnderLoad(nodes, commits);
+                commits.assertNoneLost();
+            }
+
+            assertThat(nodes.site().switchedSince(Long.MIN_VALUE)).as("nobody was fenced").isEmpty();
+            assertThat(before.brokenBy(ScriptedCalls.on(nodes))).isEmpty();
+        }
+    }
+
+    private static void upgradeUnderLoad(Nodes nodes, Commits commits) throws IOException {
+        install(nodes, 3);
+        assertThat(restart(nodes, commits, 3)).as("the primary stays").isEqualTo(1);
+        // Each release serves as the primary of the other, and takes orders from it.
+        for (int target : List.of(3, 1)) {
+            commits.pauseDuring(() -> nodes.sh(target, "clusvcadm -r db -m node" + target));
+            assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(target);
+        }
+        // The primary's old daemons run the new agents for a while, as after an unattended upgrade.
+        install(nodes, 1);
+        install(nodes, 2);
+        assertThat(restart(nodes, commits, 2)).as("the primary stays").isEqualTo(1);
+        assertThat(restart(nodes, commits, 1)).isNotEqualTo(1);
+    }
+
+    /** Restarts a node's daemons, and returns the primary. Commits must go on while the node is away. */
+    private static int restart(Nodes nodes, Commits commits, int node) {
+        String started = "cmand " + Version.NUMBER + " started";
+        assertThat(nodes.sh(node, "cat /var/log/cluster/*.log")).doesNotContain(started);
+        commits.pauseDuring(() -> nodes.sh(node, Nodes.STOP_DAEMONS));
+        commits.pauseDuring(() -> nodes.sh(node, Nodes.START_DAEMONS));
+        int primary = nodes.awaitReplicas(SYNCHRONOUS);
+        assertThat(nodes.sh(node, "cat /var/log/cluster/*.log")).contains(started).doesNotContain("ignoring a message");
+        return primary;
+    }
+
+    /** Replaces each file in one step, as a package manager does. */
+    private static void install(Nodes nodes, int node) throws IOException {
+        Path root = nodes.blade(node).root().orElseThrow();
+        try (var files = Files.walk(Build.TREE)) {
+            for (Path file : files.filter(one -> !Files.isDirectory(one, NOFOLLOW_LINKS)).toList()) {
+                Path target = root.resolve(Build.TREE.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.move(Files.copy(file, target.resolveSibling(".new"), COPY_ATTRIBUTES, NOFOLLOW_LINKS), target,
+                        ATOMIC_MOVE);
+            }
+        }
+    }
+}
