@@ -42,6 +42,7 @@ import org.quorate.simulation.lasting.TheOthersGoOn;
 import org.quorate.simulation.policy.AdministrativeHolds;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
+import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 
@@ -141,13 +142,22 @@ public final class Scenario {
         return conf.replace("<cman/>", "<cman last_node_standing=\"1\"/>");
     }
 
-    /** The cluster starts from the files of release 0.2.0, and its nodes are often shut down. */
+    /**
+     * The cluster starts from the files of release 0.2.0, and its nodes change between the rules of 0.4.0 and today's
+     * whenever they restart.
+     */
     public static Simulation upgrading(long seed) {
         var chance = Chance.of(~seed);
         return complete(seed, " --upgrading", conf(seed))
-                .with(site -> site.nodes().forEach(node ->
-                        node.hasFilesWithoutRecords(chance.oneOf(List.of(1L, 40L, 43L, 900L)))))
-                .faults(Faults.shutDowns().oftener(3));
+                .with(site -> site.nodes().forEach(node -> {
+                    node.installs(chance.permille(700));
+                    node.hasFilesWithoutRecords(chance.oneOf(List.of(1L, 40L, 43L, 900L)));
+                }))
+                .with(site -> site.world().watch(event -> {
+                    if (event instanceof WorldEvent.PoweredOn(var node, var boot) && boot > 1) {
+                        site.node(node).installs(chance.permille(150));
+                    }
+                })).faults(Faults.shutDowns().oftener(3));
     }
 
     private static String largerFixture(long seed) {

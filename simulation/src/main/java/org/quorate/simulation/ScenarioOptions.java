@@ -49,7 +49,7 @@ final class ScenarioOptions {
         select(given, Scenario::standing);
     }
 
-    @Option(names = "--upgrading", description = "Nodes start without voting records, and often restart.")
+    @Option(names = "--upgrading", description = "Nodes change between the last release's rules and these.")
     void upgrading(boolean given) {
         select(given, Scenario::upgrading);
     }

@@ -11,7 +11,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.simulation.daemon.Cmand;
 import org.quorate.simulation.daemon.SimulatedNode;
 
-/** Nodes restart in turn with the services running, or start from the files of release 0.2.0. */
+/** Nodes change between the rules of release 0.4.0 and these with the services running, or start after 0.2.0. */
 class RollingUpgradeTest {
 
     @ParameterizedTest(name = "{0}, quorum disk: {1}")
@@ -20,12 +20,19 @@ class RollingUpgradeTest {
         var conf = Simulation.text(fixture);
         Script.play(disk ? QuorumDiskScenario.withDefaultDisk(conf) : conf, script -> {
             int last = script.site().nodes().size();
+            script.site().nodes().forEach(node -> node.installs(true));
             script.withoutLockUsers();
             script.startAll();
             script.site().world().whenFencing((by, victim) -> fail("node %s fences node %s", by, victim));
 
-            IntStream.rangeClosed(1, last).forEach(id -> restart(script, id));
+            IntStream.range(1, last).forEach(id -> restart(script, id, false));
+            // The last node returns as it was, and node1 goes back too.
+            restart(script, last, true);
+            assertThat(script.site().nodes()).allMatch(RollingUpgradeTest::hasRecord);
+            restart(script, 1, true);
 
+            restart(script, 1, false);
+            restart(script, last, false);
             assertThat(script.site().nodes()).allMatch(RollingUpgradeTest::hasRecord);
         });
     }
@@ -37,6 +44,7 @@ class RollingUpgradeTest {
         Script.play(disk ? QuorumDiskScenario.withDefaultDisk(conf) : conf, script -> {
             int absent = script.site().nodes().size();
             script.site().nodes().forEach(node -> node.hasFilesWithoutRecords(40));
+            script.node(1).installs(true);
             var recordsAtFencing = new ArrayList<Boolean>();
             script.site().world().whenFencing((_, _) -> recordsAtFencing.add(hasRecord(script.node(1))));
 
@@ -49,10 +57,11 @@ class RollingUpgradeTest {
         });
     }
 
-    private static void restart(Script script, int id) {
+    private static void restart(Script script, int id, boolean lastRelease) {
         int other = id == 1 ? 2 : 1;
         script.shutDown(id);
         assertThat(script.epoch(other).quorate()).isTrue();
+        script.node(id).installs(lastRelease);
         script.start(id);
         script.awaitEveryService();
         script.runFor(15);

@@ -9,7 +9,7 @@ public sealed interface GroupMessage {
      *
      * @param agreed  whether a quorate cluster agreed on it, as far as the sender knows
      * @param trouble why it is not on the sender's disk; empty when it is
-     * @param epoch   see {@link Basis#epoch}; release 0.3.0 sends -1 in place of 0
+     * @param epoch   see {@link Basis#epoch}
      * @param settled whether a quorate cluster agreed on something with the sender since that was started
      */
     record Announce(int version, String digest, boolean agreed, String trouble, long epoch, boolean settled)
@@ -19,7 +19,7 @@ public sealed interface GroupMessage {
         }
 
         Basis basis() {
-            return new Basis(Math.max(epoch, 0), agreed);
+            return new Basis(epoch, agreed);
         }
 
         boolean has(Candidate candidate) {

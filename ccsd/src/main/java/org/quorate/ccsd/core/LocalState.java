@@ -106,7 +106,7 @@ final class LocalState {
 
     /**
      * The {@link Basis#epoch} of an agreement that is made now, on top of one with the given number. Epoch numbers can
-     * repeat, and serve only beside a cmand of release 0.3.0.
+     * repeat, and serve only until cmand has named a record.
      */
     long nextAgreement(long latest) {
         return Math.max(record > 0 ? record : epoch.number(), latest);

@@ -149,7 +149,7 @@ public final class PeerClient {
     /**
      * Sends one internal request.
      *
-     * @throws IOException when the node does not answer within the limit, or is of release 0.3.0
+     * @throws IOException when the node does not answer within the limit
      */
     public InternalReply ask(String node, InternalRequest request, Duration limit)
             throws IOException, RefusedException {

@@ -108,7 +108,7 @@ final class OwnReadiness {
         try {
             return internal("fenced").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
                     .map(reply -> ((InternalReply.Untested) reply).why().values().stream().findFirst())
-                    .orElse(Optional.of("its fenced has ended, or is of release 0.3.0"));
+                    .orElse(Optional.of("its fenced has ended"));
         } catch (IOException | RefusedException silent) {
             return Optional.of("its fenced does not answer");
         }

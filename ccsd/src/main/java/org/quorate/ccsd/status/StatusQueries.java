@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.quorate.api.ccs.CcsPeerReply;
@@ -18,7 +16,6 @@ import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.system.Paths;
-import org.quorate.system.Version;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -36,8 +33,6 @@ public final class StatusQueries {
     private final Supplier<Document> active;
     private final Supplier<NodeState> state;
     private final Peers peers;
-    /** The release of each member that does not know internal requests, and logs a warning for each. */
-    private final Map<String, String> older = new ConcurrentHashMap<>();
     /** Guards the two fields below. Root never waits for it. */
     private final Object sharing = new Object();
     private List<MemberProbes> shared;
@@ -95,7 +90,7 @@ public final class StatusQueries {
         return outline;
     }
 
-    /** This node's answer to a member that asks for its state, or is of release 0.3.0. */
+    /** This node's answer to a member that asks for its state. */
     public CcsPeerReply.State answer(CcsPeerRequest.StateQuery query) {
         if (query.readinessMillis() <= 0) {
             return new CcsPeerReply.State(state.get());
@@ -140,23 +135,7 @@ public final class StatusQueries {
     }
 
     private InternalReply.OwnProbes probesOf(String node, long limitMillis) throws IOException, RefusedException {
-        if (older.containsKey(node)) {
-            return formerProbesOf(node, limitMillis);
-        }
-        try {
-            return (InternalReply.OwnProbes) peers.ask(node, new InternalRequest.OwnProbesQuery(limitMillis), LONGEST);
-        } catch (IOException ended) {
-            return formerProbesOf(node, limitMillis);
-        }
-    }
-
-    private InternalReply.OwnProbes formerProbesOf(String node, long limitMillis)
-            throws IOException, RefusedException {
-        var answer = (CcsPeerReply.State) peers.call(node, new CcsPeerRequest.StateQuery(limitMillis));
-        var readiness = answer.readiness().getFirst();
-        older.compute(node, (_, known) -> readiness.release().equals(Version.NUMBER)
-                || known != null && !known.equals(readiness.release()) ? null : readiness.release());
-        return new InternalReply.OwnProbes(answer.state(), MemberProbes.only(readiness));
+        return (InternalReply.OwnProbes) peers.ask(node, new InternalRequest.OwnProbesQuery(limitMillis), LONGEST);
     }
 
     /**
@@ -175,7 +154,7 @@ public final class StatusQueries {
                 untested.putAll(((InternalReply.Untested) peers.ask(node, new InternalRequest.TestFencing(),
                         OwnReadiness.FENCE_TEST_LIMIT.plus(LONGEST))).why());
             } catch (IOException | RefusedException silent) {
-                untested.put(node, "its ccsd does not answer, or is of release 0.3.0");
+                untested.put(node, "its ccsd does not answer");
             }
         }
         return new InternalReply.Untested(untested);

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +30,6 @@ import org.quorate.wire.internal.Obstacle;
 
 class StatusQueriesTest implements StatusQueries.Peers {
     private final AtomicInteger calls = new AtomicInteger();
-    private final List<String> asked = new CopyOnWriteArrayList<>();
     private Document active;
     private StatusQueries queries;
 
@@ -51,15 +49,13 @@ class StatusQueriesTest implements StatusQueries.Peers {
 
     @Override
     public CcsPeerReply call(String node, CcsPeerRequest request) {
-        return new CcsPeerReply.State(state(node),
-                List.of(new NodeReadiness(node, "", "0.3.0", "", null, null, null, null, null)));
+        return new CcsPeerReply.State(state(node));
     }
 
     @Override
     public InternalReply ask(String node, InternalRequest request, Duration limit) throws IOException {
         calls.incrementAndGet();
-        asked.add(node);
-        if (node.equals("older")) {
+        if (node.equals("ended")) {
             throw new IOException("the connection has ended");
         }
         while (node.equals("hung") && !Thread.currentThread().isInterrupted()) {
@@ -85,17 +81,8 @@ class StatusQueriesTest implements StatusQueries.Peers {
     }
 
     @Test
-    void aMemberOfTheLastReleaseGetsOnlyOneRequestThatItDoesNotKnow() {
-        for (int count = 0; count < 3; count++) {
-            assertThat(queries.probes(List.of("older"), 30_000)).map(one -> one.readiness().release())
-                    .containsExactly("0.3.0");
-        }
-        assertThat(asked).containsExactly("older");
-    }
-
-    @Test
     void namesTheMembersThatHaveNotTestedTheFenceDevices() {
-        assertThat(queries.testFencing(List.of("a", "older", "b")).why()).containsOnlyKeys("a", "older");
+        assertThat(queries.testFencing(List.of("a", "ended", "b")).why()).containsOnlyKeys("a", "ended");
     }
 
     @Test

@@ -72,8 +72,7 @@ final class GatheredNews {
             return List.of();
         }
         var effects = new ArrayList<>(me.configure(read));
-        if (replaced || !me.hasRecord()
-                || !me.agreement().orElseThrow().nodes().stream().allMatch(NodeReport::readsSummaries)) {
+        if (replaced || !me.hasRecord()) {
             effects.addAll(add(now));
             return effects;
         }

@@ -92,13 +92,13 @@ final class Ordering {
         return true;
     }
 
-    /** Whether no message is missing between two places. Those of release 0.3.0 have no place, and are all taken. */
+    /** Whether no message is missing between two places. */
     private boolean follows(long last, long place) {
         if (place > last + 1 && !hasGap) {
             hasGap = true;
             endEpoch.run();
         }
-        return place == 0 || place == last + 1;
+        return place == last + 1;
     }
 
     EpochId epoch() {

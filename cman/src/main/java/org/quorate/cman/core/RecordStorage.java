@@ -59,6 +59,8 @@ final class RecordStorage {
     private Optional<Moment> firstBegun = Optional.empty();
     /** What this node said last, to be repeated on request. */
     private Optional<Stored> said = Optional.empty();
+    /** The too old peers of the round of {@link #said}. They would take it for consent to a record of their own. */
+    private List<Peer> tooOld = List.of();
 
     private record Attempt(Agreement agreement, EpochId round, Optional<VotingRecord> record, boolean onDisk) {
         boolean isAnsweredBy(Stored stored) {
@@ -158,6 +160,9 @@ final class RecordStorage {
         if (asked.patient() && isStoring(asked.view(), asked.round()) && !written) {
             return List.of(new MembershipEffect.SendTo(to, new CmanMessage.StillStoring(asked.view(), asked.round())));
         }
+        if (tooOld.contains(to)) {
+            return List.of();
+        }
         return said.filter(stored -> stored.view().equals(asked.view()) && stored.round() == asked.round()).stream()
                 .<MembershipEffect>map(stored -> new MembershipEffect.SendTo(to, stored)).toList();
     }
@@ -198,7 +203,12 @@ final class RecordStorage {
                 confirmations.quietFor(one.record().orElseThrow(), now));
         said = Optional.of(stored);
         noteQuiet(me.self().peer(), stored);
-        return List.of(new MembershipEffect.Multicast(stored));
+        tooOld = one.agreement().admission().tooOld().map(NodeReport::peer).toList();
+        if (tooOld.isEmpty()) {
+            return List.of(new MembershipEffect.Multicast(stored));
+        }
+        return one.agreement().nodes().stream().map(NodeReport::peer).filter(peer -> !peer.equals(me.self().peer()))
+                .<MembershipEffect>map(peer -> new MembershipEffect.SendTo(peer, stored)).toList();
     }
 
     private boolean hasSaid(Attempt one) {

@@ -80,11 +80,11 @@ public final class Summaries {
         others = members.stream().filter(peer -> !peer.equals(self)).toList();
     }
 
-    /** A peer that has not been heard yet may be of release 0.3.0, and seldom has the state. It gets the report. */
+    /** A peer that has not been heard yet may be too old, and seldom has the state. It gets the report. */
     private void send(Info info, List<MembershipEffect> effects) {
         var digest = remember(SharedState.of(info.node()));
         var strangers = others.stream().filter(peer -> !reads.containsKey(peer)).toList();
-        if (!info.node().readsSummaries() || reads.containsValue(false) || 2 * strangers.size() >= others.size()) {
+        if (reads.containsValue(false) || 2 * strangers.size() >= others.size()) {
             effects.add(new Multicast(info));
             return;
         }

@@ -14,7 +14,7 @@ import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 
-/** A stand-in for a cmand that decides by the rules of release 0.2.0. It reports, hears goodbyes, and can be killed. */
+/** A stand-in for a cmand of a release that is too old. It reports, hears goodbyes, and can be killed. */
 final class OldNode {
     private static final long EPOCH = 20;
 
@@ -27,7 +27,7 @@ final class OldNode {
         long last = running ? EPOCH : 0;
         var voting = self.rules() < NodeReport.FIRST_WITH_RECORDS ? null
                 : new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK, settings.forVoting(), List.of(),
-                        List.of(), TakeoverState.NONE, List.of(), 0, last, 0, SelfFencing.NONE);
+                        List.of(), TakeoverState.NONE, List.of(), 0, 0, 0, SelfFencing.NONE);
         report = new NodeReport(self.peer(), self.id(), self.name(), self.incarnation(), self.cluster(),
                 settings.version(), settings.expectedVotes(), settings.twoNode(), -1, running, running, running, last,
                 last, List.of(), last, null, self.addresses(), 0, List.of(), self.rules(), false, voting);

@@ -61,8 +61,8 @@ class SummariesTest {
     }
 
     @Test
-    void besideTheLastReleaseAllReportsAreWhole() {
-        start(1, 1, NodeReport.FIRST_WITH_RECORDS);
+    void besideTheLastReleaseReportsAreSummaries() {
+        start(1, 1, NodeReport.LAST_RELEASE);
         start(2, NODES, NodeReport.RULES);
         view(NODES);
         cluster.told();
@@ -70,7 +70,7 @@ class SummariesTest {
         cluster.crash(NODES);
         view(NODES - 1);
 
-        assertThat(sent()).containsOnlyKeys("all Info");
+        assertThat(sent()).containsKey("all Summary").doesNotContainKey("all Info");
         assertEpochOf(NODES - 1);
     }
 

@@ -6,7 +6,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 
-/** What cmand and qdiskd tell each other beside the lease. A daemon of release 0.3.0 ignores all of it. */
+/** What cmand and qdiskd tell each other beside the lease. */
 public final class DiskGroups {
     /** The group that qdiskd is in while its node is the last of two, and should outlast the arbiter. */
     public static final String LAST_NODE = "qdisk-last";

@@ -9,8 +9,7 @@ import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 
 /**
- * Sends internal requests to a daemon of this node. Each gets a connection of its own, because a daemon of release
- * 0.3.0 closes the one on which such a request arrives.
+ * Sends internal requests to a daemon of this node. Each gets a connection of its own.
  *
  * @param program who asks
  */

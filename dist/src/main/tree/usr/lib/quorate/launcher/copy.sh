@@ -69,11 +69,13 @@ cache_is_intact() {
     [ "$verify_caches" = no ] || (cd "$lib" && sum=$(cksum "${1#"$lib"/}") && grep -qsxF "$sum" contents)
 }
 
-# Whether a daemon still runs from a copy of 0.2.0, which has no quorate-client.jar. Packages refuse to be installed
-# then, but an archive cannot. Without such a copy, this starts no process.
+# Whether a daemon still runs from a copy of 0.2.0 or 0.3.0, which have no quorate-postgres.jar; sets old_release.
+# Packages refuse to be installed then, but an archive cannot. Without such a copy, this starts no process.
 old_daemon_runs() {
     for copy in "$copies"/*; do
-        if [ -e "$copy/quorate-dist.jar" ] && [ ! -e "$copy/quorate-client.jar" ]; then
+        if [ -e "$copy/quorate-dist.jar" ] && [ ! -e "$copy/quorate-postgres.jar" ]; then
+            old_release=0.2.0
+            [ ! -e "$copy/quorate-client.jar" ] || old_release=0.3.0
             for daemon in rgmanager fenced dlmd qdiskd cmand ccsd; do
                 read -r pid < "$tree/run/cluster/$daemon.pid" && grep -qF "$copy/" "/proc/$pid/cmdline" && return
             done

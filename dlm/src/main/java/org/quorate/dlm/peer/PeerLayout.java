@@ -52,7 +52,7 @@ public final class PeerLayout implements Messages.Layout<SequencedMessage> {
                 putBasis(out, m.opened());
                 putBasis(out, m.prepared());
                 out.writeBoolean(m.holding());
-                // Release 0.3.0 refuses a Here without this byte.
+                // Always true. The layout does not change within a protocol version.
                 out.writeBoolean(true);
             }
             case PeerMessage.Report m -> {

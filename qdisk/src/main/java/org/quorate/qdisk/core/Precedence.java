@@ -1,7 +1,7 @@
 package org.quorate.qdisk.core;
 
 /**
- * The facts about a node, besides score and votes, by which the disk's votes are given. Release 0.3.0 publishes none.
+ * The facts about a node, besides score and votes, by which the disk's votes are given.
  *
  * @param services   the number of services that run on it
  * @param failedTurn the number of the last turn in which its partition had the votes and could not fence; 0 for none

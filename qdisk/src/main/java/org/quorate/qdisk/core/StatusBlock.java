@@ -21,7 +21,7 @@ import org.quorate.api.cman.NodeId;
  * @param network     the owner's partition
  * @param granted     the partition to which the owner, as master, gives the votes
  * @param evictions   the incarnations of other nodes that the owner has evicted
- * @param precedence  empty if the owner runs release 0.3.0
+ * @param precedence  empty in a block that a release up to 0.3.0 has written
  */
 public record StatusBlock(NodeId node, long incarnation, long counter, Duration timeout, DiskState state,
         boolean claims, int score, int maxScore, NetworkView network, NodeSet granted,

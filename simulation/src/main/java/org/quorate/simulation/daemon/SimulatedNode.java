@@ -89,6 +89,11 @@ public final class SimulatedNode {
         usesLocks = false;
     }
 
+    /** From its next start on, cmand announces the rules of the last release, or those of this one. */
+    public void installs(boolean lastRelease) {
+        rules = lastRelease ? NodeReport.LAST_RELEASE : NodeReport.RULES;
+    }
+
     /** Gives cmand the files that release 0.2.0 leaves behind: the number of its last epoch, and no voting record. */
     public void hasFilesWithoutRecords(long lastEpoch) {
         machine().disk().put(Cmand.EPOCH, lastEpoch);

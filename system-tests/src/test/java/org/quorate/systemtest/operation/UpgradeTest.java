@@ -57,12 +57,21 @@ class UpgradeTest {
 
     @Test
     @Tag("nightly")
+    @Tag("release")
+    void upgradesTheThirdReleaseWithAStop() throws Exception {
+        upgradeWithAStop(Releases.THIRD, "0.3.0");
+    }
+
+    @Test
+    @Tag("nightly")
+    @Tag("release")
     void upgradesTheSecondReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.SECOND, "0.2.0");
     }
 
     @Test
     @Tag("nightly")
+    @Tag("release")
     void upgradesTheFirstReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.FIRST, "0.1.0");
     }

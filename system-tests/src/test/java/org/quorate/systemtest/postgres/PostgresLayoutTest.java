@@ -257,7 +257,8 @@ class PostgresLayoutTest extends OnPostgresNodes {
     }
 
     @Test
-    void takesOverFromTheLastReleaseNodeByNode() throws IOException {
+    @Tag("release")
+    void takesOverFromTheThirdReleaseNodeByNode() throws IOException {
         create(3, "on");
         // That release's rgmanager has no --snapshot.
         cluster.sh("mkdir -p old/bin old/usr/share && cp -a " + Releases.tree(Releases.THIRD)

@@ -87,18 +87,19 @@ class MixedReleasesTest {
     }
 
     @Test
-    void staysOutOfAClusterWithTheSecondReleaseAndSaysWhy() throws Exception {
+    @Tag("release")
+    void staysOutOfAClusterWithTheThirdReleaseAndSaysWhy() throws Exception {
         cluster.install("");
         var old = List.of(network.a(), network.b());
-        DiskCluster.use(network.a(), Releases.tree(Releases.SECOND));
-        DiskCluster.use(network.b(), Releases.tree(Releases.THIRD));
+        DiskCluster.use(network.a(), Releases.tree(Releases.THIRD));
+        DiskCluster.use(network.b(), Releases.tree(Releases.LAST));
         cluster.boot(old);
         var lostQuorum = inquorateEpochs(old);
         var upgraded = network.c();
 
         var start = DiskCluster.service(upgraded, "cman", "start");
 
-        String why = "10.77.0.1 runs release 0.2.0, which is too old";
+        String why = "10.77.0.1 runs release 0.3.0, which is too old";
         assertThat(start.status()).as("%s", start).isNotZero();
         assertThat(List.of(start.out() + start.err(), upgraded.logs(), upgraded.run("cman_tool", "status").err(),
                 upgraded.run("clustat").err(), upgraded.run("quorate", "check").out()))
@@ -113,7 +114,7 @@ class MixedReleasesTest {
 
         // As the message says: one release at a time.
         DiskCluster.shutDown(network.a());
-        DiskCluster.use(network.a(), Releases.tree(Releases.THIRD));
+        DiskCluster.use(network.a(), Releases.tree(Releases.LAST));
         cluster.boot(List.of(network.a()));
         cluster.boot(List.of(upgraded));
         assertThat(upgraded.inRun("cmand.refused")).doesNotExist();
@@ -121,20 +122,36 @@ class MixedReleasesTest {
     }
 
     @Test
+    @Tag("release")
     void startsFromTheFilesOfTheSecondReleaseAndTurnsAwayAForgottenNode() throws Exception {
+        startFromFilesAndTurnAway(Releases.SECOND, "0.2.0");
+    }
+
+    @Test
+    @Tag("release")
+    void startsFromTheFilesOfTheThirdReleaseAndTurnsAwayAForgottenNode() throws Exception {
+        startFromFilesAndTurnAway(Releases.THIRD, "0.3.0");
+    }
+
+    private void startFromFilesAndTurnAway(String commit, String release) throws Exception {
+        boolean withoutRecords = commit.equals(Releases.SECOND);
         cluster.install(QUORUMD);
         var upgraded = List.of(network.a(), network.b());
         var forgotten = network.c();
         try (var _ = attachDisk()) {
-            bootAll(Releases.tree(Releases.SECOND));
-            network.a().run("cman_tool", "votes", "-v", "2").well();
+            bootAll(Releases.tree(commit));
+            if (withoutRecords) {
+                network.a().run("cman_tool", "votes", "-v", "2").well();
+            }
             for (var script : List.of("rgmanager", "cman")) {
                 for (var host : cluster.hosts()) {
                     assertThat(DiskCluster.service(host, script, "stop").status()).isZero();
                 }
             }
-            assertThat(network.a().root().resolve("var/lib/cluster/cmand.memory")).content().as("format 2")
-                    .matches("\\d+ \\d+ \\d+ 2 .*\n");
+            if (withoutRecords) {
+                assertThat(network.a().root().resolve("var/lib/cluster/cmand.memory")).content().as("format 2")
+                        .matches("\\d+ \\d+ \\d+ 2 .*\n");
+            }
 
             for (var host : upgraded) {
                 DiskCluster.use(host, Build.TREE);
@@ -146,7 +163,7 @@ class MixedReleasesTest {
             int starts = cluster.starts().size();
             // That release's script may go on waiting for a cmand that has ended.
             forgotten.run("sh", "-c", forgotten.root() + "/etc/init.d/cman start > /dev/null 2>&1 &").well();
-            String why = "release 0.2.0 is too old for this cluster; upgrade 10.77.0.3";
+            String why = "release " + release + " is too old for this cluster; upgrade 10.77.0.3";
             cluster.until("the old node's end", () -> forgotten.logs().contains(why));
             assertThat(network.a().logs()).contains(why);
             assertThat(inquorateEpochs(upgraded)).isEqualTo(lostQuorum);

@@ -102,7 +102,7 @@ class StoredValuesClusterTest {
     @Test
     void upgradesNodeByNodeAndThenStartsWithTwoOfThree() throws Exception {
         for (var host : cluster.hosts()) {
-            DiskCluster.use(host, Releases.tree(Releases.THIRD));
+            DiskCluster.use(host, Releases.tree(Releases.LAST));
         }
         cluster.boot(cluster.hosts());
         for (var host : cluster.hosts()) {
@@ -123,6 +123,27 @@ class StoredValuesClusterTest {
             cluster.crash(host, cluster.others(host).getFirst());
         }
         cluster.boot(cluster.others(network.a()));
+
+        awaitCounts();
+    }
+
+    @Test
+    @Tag("release")
+    void goesOnFromTheValuesThatTheThirdReleaseHasStored() throws Exception {
+        for (var host : cluster.hosts()) {
+            DiskCluster.use(host, Releases.tree(Releases.THIRD));
+        }
+        cluster.boot(cluster.hosts());
+        awaitCounts();
+        for (var host : cluster.hosts()) {
+            DiskCluster.service(host, "rgmanager", "stop").well();
+        }
+        for (var host : cluster.hosts()) {
+            DiskCluster.shutDown(host);
+            DiskCluster.use(host, Build.TREE);
+        }
+
+        cluster.boot(cluster.hosts());
 
         awaitCounts();
     }

@@ -16,7 +16,7 @@ public final class Ties {
 
     private Ties() {}
 
-    /** Whether a wanted service has ties. Release 0.3.0 cannot tell, so it may; without an rgmanager none has. */
+    /** Whether a wanted service has ties. If rgmanager does not tell, it may; without one none has. */
     public static boolean concern(Paths paths, String program, Predicate<ServiceName> wanted) {
         try {
             return new InternalClient(paths.socket("rgmanager"), program)

@@ -83,10 +83,9 @@ public record Agreement(Admission admission, Survivors survivors, Tally tally, L
                         && votes.spare() == configured.spare()).isPresent();
     }
 
-    /** The keepers of rgmanager's stored values; empty while a member is too old to store any. */
-    public Optional<Keepers> keepers() {
-        return NextNotes.areStoredBy(nodes()) ? Optional.of(record.map(one -> one.notes().keepers())
-                .orElseGet(() -> Keepers.unknown(NextNotes.highestEra(nodes())))) : Optional.empty();
+    /** The keepers of rgmanager's stored values. */
+    public Keepers keepers() {
+        return record.map(one -> one.notes().keepers()).orElseGet(() -> Keepers.unknown(NextNotes.highestEra(nodes())));
     }
 
     /** What the members know of failures and clean leaves. */

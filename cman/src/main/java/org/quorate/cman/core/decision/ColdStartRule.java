@@ -32,8 +32,7 @@ final class ColdStartRule {
      */
     static boolean waitsForAll(Partition partition) {
         var members = partition.members();
-        boolean ended = partition.hasOlderMember() ? members.stream().anyMatch(NodeReport::formed) : partition.isWarm();
-        return members.stream().anyMatch(NodeReport::waitForAll) && !ended && !partition.isComplete();
+        return members.stream().anyMatch(NodeReport::waitForAll) && !partition.isWarm() && !partition.isComplete();
     }
 
     /** Whether the members may begin or continue the takeover that the policy has chosen. */
@@ -64,8 +63,8 @@ final class ColdStartRule {
      */
     private static boolean isFirstStart(Takeover.Kind kind, Partition partition) {
         var history = partition.history();
-        boolean isNew = partition.hasOlderMember() ? history.formed().isEmpty() : history.isBlank();
-        return isNew && partition.isMajorityOfFile() || history.formed().isEmpty() && kind == Takeover.Kind.ORDERED;
+        return history.isBlank() && partition.isMajorityOfFile()
+                || history.formed().isEmpty() && kind == Takeover.Kind.ORDERED;
     }
 
     /** Whether these absent nodes have a majority of the votes, with the quorum disk unless the members have that. */

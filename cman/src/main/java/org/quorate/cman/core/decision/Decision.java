@@ -66,8 +66,7 @@ public final class Decision {
      * none before it is a member of a later record.
      */
     private List<NodeReport> rivals() {
-        var exiting = survivors.mustDie().stream()
-                .filter(node -> !node.voting().dormant() || partition.hasOlderMember());
+        var exiting = survivors.mustDie().stream().filter(node -> !node.voting().dormant());
         return Stream.concat(exiting, admission.tooOld().filter(NodeReport::stateful)).toList();
     }
 
@@ -95,7 +94,7 @@ public final class Decision {
         boolean withoutDisk = history.hasMajority(partition.voters(), false)
                 && votes.isMajority(partition.names(), false);
         // A disk learns from the next record that one has formed. Until then it keeps the peer from using its vote.
-        boolean barsPeer = partition.members().size() == 1 && !partition.hasOlderMember() && !votes.isLent()
+        boolean barsPeer = partition.members().size() == 1 && !votes.isLent()
                 && partition.diskMaster().stream().flatMap(master -> master.voting().disk().all())
                         .anyMatch(stored -> stored.votes().isLent());
         var kept = history.last().filter(last -> history.all().count() == 1 && history.pending().isEmpty()

@@ -13,14 +13,8 @@ import org.quorate.wire.internal.Keepers;
 final class NextNotes {
     private NextNotes() {}
 
-    /** Whether all members store notes. Each computes the record by itself, so one that cannot decides for all. */
-    static boolean areStoredBy(List<NodeReport> members) {
-        return members.stream().allMatch(node -> node.rules() > NodeReport.FIRST_WITH_RECORDS);
-    }
-
     static RecordNotes of(Partition partition) {
-        return areStoredBy(partition.members()) ? new RecordNotes(keepers(partition), excluded(partition))
-                : RecordNotes.NONE;
+        return new RecordNotes(keepers(partition), excluded(partition));
     }
 
     /** The highest era that any member has stored, also in records that the merge drops. */

@@ -181,7 +181,7 @@ final class NextVotes {
         var staying = partition.members().stream().filter(node -> !partition.isLeaving(node)).toList();
         var names = staying.stream().map(NodeReport::name).toList();
         boolean keepsDisk = partition.diskMaster().filter(staying::contains).isPresent();
-        if (partition.members().stream().anyMatch(this::leavesWithRemove) && !partition.hasOlderMember()
+        if (partition.members().stream().anyMatch(this::leavesWithRemove)
                 && staying.stream().anyMatch(NodeReport::risksReset) && !table().isMajority(names, keepsDisk)) {
             nodes.keySet().removeIf(name -> !names.contains(new NodeName(name)));
             disk = keepsDisk ? disk : 0;

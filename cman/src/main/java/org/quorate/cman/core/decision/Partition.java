@@ -88,11 +88,6 @@ final class Partition {
                 .allMatch(votes -> votes.hasTwoVotersAtMost() && 2 * votes.of(names, false) >= votes.total());
     }
 
-    /** Whether a member runs release 0.3.0. All must then decide as it does, since each decides by itself. */
-    boolean hasOlderMember() {
-        return members.stream().anyMatch(node -> node.rules() == NodeReport.FIRST_WITH_RECORDS);
-    }
-
     /** The nodes of cluster.conf that are no members. */
     List<ConfiguredNode> absent() {
         return settings().nodes().stream().filter(node -> !names.contains(node.name())).toList();

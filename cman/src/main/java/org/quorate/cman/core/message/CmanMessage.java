@@ -52,7 +52,7 @@ public sealed interface CmanMessage {
     /**
      * Asks a member for its {@link Stored} of this round, which did not come.
      *
-     * @param patient whether the sender understands {@link StillStoring}, which 0.3.0 does not
+     * @param patient whether the sender understands {@link StillStoring}, as every member does
      */
     record AskStored(ViewId view, int round, boolean patient) implements CmanMessage {}
 
@@ -62,14 +62,14 @@ public sealed interface CmanMessage {
     /**
      * Hands a group message to the node that orders them.
      *
-     * @param place among those of its sender in this epoch, from 1; release 0.3.0 sends 0
+     * @param place among those of its sender in this epoch, from 1
      */
     record Submit(EpochId epoch, String group, int to, byte[] payload, long place) implements CmanMessage {}
 
     /**
      * A group message in its place in the order, from the node that orders them to all.
      *
-     * @param place among all of this epoch, from 1; release 0.3.0 sends 0
+     * @param place among all of this epoch, from 1
      */
     record Ordered(EpochId epoch, NodeId from, String group, int to, byte[] payload, long place)
             implements CmanMessage {}
@@ -95,9 +95,9 @@ public sealed interface CmanMessage {
      *
      * @param record      the number of the record that it has installed
      * @param askedNanos  the time on its monotonic clock
-     * @param asMember    whether it asks only if the last record has it as a member; 0.3.0 ignores it
+     * @param asMember    whether it asks only if the last record has it as a member
      * @param countsLater whether it also needs a majority of the records that it has stored since. Later records then
-     *                    do no harm as long as all have it as a member; 0.3.0 ignores it
+     *                    do no harm as long as all have it as a member
      */
     record AskConfirmation(NodeName node, long record, long askedNanos, boolean asMember, boolean countsLater)
             implements CmanMessage {}

@@ -33,8 +33,8 @@ import org.quorate.cman.core.voting.VotingRecord;
  * @param addresses      as numbers
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param standings      what it knows of failures
- * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, 3 in 0.3.0, or
- *                       {@link #RULES}
+ * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, 3 in 0.3.0, 4 in 0.4.0,
+ *                       or {@link #RULES}
  * @param waitForAll     whether it started to be quorate only once all have been together
  * @param voting         its voting records, and what else the rules about them need
  */
@@ -64,11 +64,11 @@ public record NodeReport(
         VotingReport voting) {
 
     /** The rules of this release. */
-    public static final int RULES = 4;
+    public static final int RULES = 5;
+    /** The rules of release 0.4.0. They differ from these only in admitting nodes of 0.3.0. */
+    public static final int LAST_RELEASE = 4;
     /** The rules of release 0.3.0, the first with voting records. */
     public static final int FIRST_WITH_RECORDS = 3;
-    /** The rules of release 0.4.0, the first that confirms a node's membership. */
-    public static final int FIRST_WITH_LEASE = 4;
 
     public NodeReport {
         lastMembers = lastMembers == null ? List.of() : List.copyOf(lastMembers);
@@ -78,7 +78,7 @@ public record NodeReport(
         standings = standings == null ? List.of() : List.copyOf(standings);
     }
 
-    /** Whether its release understands {@link CmanMessage.Summary} and {@link CmanMessage.UsesVersion}. */
+    /** Whether its release understands {@link CmanMessage.Summary}. An older node must hear why it is refused. */
     public boolean readsSummaries() {
         return rules > FIRST_WITH_RECORDS;
     }

@@ -19,7 +19,7 @@ import org.quorate.wire.internal.Keepers;
  * @param takeover     that was under way in its last epoch
  * @param tookOverWith the members of its last quorate takeover; empty if it has installed a record since
  * @param recordedIn   the number of the last epoch that it installed with a formed record; 0 for none
- * @param unrecordedIn the last quorate epoch without records that a node of 0.3.0 knows of; 0 from this release
+ * @param unrecordedIn always 0; it keeps the later fields in their places
  * @param services     the number of services that run on it
  * @param watchdog     what it promises about its watchdog
  * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not

@@ -3,19 +3,21 @@ package org.quorate.cman.core.quorum;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cman.core.message.NodeReport;
+import org.quorate.cman.core.voting.VotingRecord;
 
 /**
- * The rule that a cluster spans only this release and the one before it. Releases up to 0.2.0 have no voting records,
- * and a node of 0.3.0 decides by their rules when it meets one. This release lacks those rules, so it must never
- * install an epoch from such an exchange: each side would come to another quorum.
+ * The rule that a cluster spans only this release and the one before it. A node of 0.4.0 decides by the rules of
+ * 0.3.0 when it meets that release. This release lacks those rules, so it must never install an epoch from such an
+ * exchange: each side would come to another record.
  *
- * <p>The older nodes admit a node of this release whatever it says. Its report gives it no votes by their rules.
+ * <p>The older nodes admit a node of this release whatever it says. Its report gives it no votes by the rules of 0.2.0,
+ * and it never tells a node of 0.3.0 that it has stored a record.
  *
  * @param nodes all peers of one cluster in an exchange
  */
 record ReleaseRule(List<NodeReport> nodes) {
     static boolean isTooOld(NodeReport node) {
-        return node.rules() < NodeReport.FIRST_WITH_RECORDS;
+        return node.rules() < NodeReport.LAST_RELEASE;
     }
 
     static RejectedPeer refusalOf(NodeReport old) {
@@ -23,17 +25,16 @@ record ReleaseRule(List<NodeReport> nodes) {
                 "release " + releaseOf(old) + " is too old for this cluster; upgrade " + old.name());
     }
 
-    /** The nodes that know voting records. */
+    /** The nodes of this release and the one before it. */
     List<NodeReport> recent() {
         return nodes.stream().filter(node -> !isTooOld(node)).toList();
     }
 
-    /** Why the nodes of this release must stay out; empty if the admitted nodes go on by voting records. */
+    /** Why the nodes of this release must stay out; empty if the admitted nodes go on. */
     Optional<String> obstacle(List<NodeReport> admitted) {
         var old = nodes.stream().filter(ReleaseRule::isTooOld).toList();
         if (old.isEmpty()) {
-            return withoutRecord(admitted).map(node -> node.name() + " still follows the quorum rules of release 0.2.0;"
-                    + " restart cman on that node, then start this one again");
+            return Optional.empty();
         }
         return prevail(admitted, old) ? Optional.empty() : Optional.of(old.getFirst().name() + " runs release "
                 + releaseOf(old.getFirst()) + ", which is too old for a rolling upgrade to this one; upgrade one"
@@ -41,25 +42,34 @@ record ReleaseRule(List<NodeReport> nodes) {
     }
 
     /**
-     * Whether the admitted nodes go on without the old ones. Their cluster must have a record, which shows that it was
-     * upgraded and has left these behind. Old nodes that may run services give way only to members that act under one.
+     * Whether the admitted nodes go on without the old ones. They must have a later record, which shows that their
+     * cluster has left these behind. Old nodes that may run services give way only to members that act under one.
      */
     private boolean prevail(List<NodeReport> admitted, List<NodeReport> old) {
-        if (recent().stream().anyMatch(node -> node.rules() == NodeReport.FIRST_WITH_RECORDS)) {
+        if (runs(NodeReport.FIRST_WITH_RECORDS) && runs(NodeReport.LAST_RELEASE)) {
             return false;
         }
-        return old.stream().noneMatch(node -> node.quorate() || node.stateful())
-                ? admitted.stream().anyMatch(node -> !node.voting().history().formed().isEmpty())
-                : admitted.stream().anyMatch(node -> node.quorate() && node.voting().recordedIn() == node.last());
+        boolean idle = old.stream().noneMatch(node -> node.quorate() || node.stateful());
+        return idle && lastFormed(admitted) > lastFormed(old)
+                || admitted.stream().anyMatch(node -> node.quorate() && node.voting().recordedIn() == node.last());
     }
 
-    /** A node of 0.3.0 keeps the old rules after the last old node has gone, until it has been quorate again. */
-    private static Optional<NodeReport> withoutRecord(List<NodeReport> admitted) {
-        long recorded = admitted.stream().mapToLong(node -> node.voting().recordedIn()).max().orElse(0);
-        return admitted.stream().filter(node -> node.voting().unrecordedIn() > recorded).findFirst();
+    private boolean runs(int rules) {
+        return nodes.stream().anyMatch(node -> node.rules() == rules);
+    }
+
+    /** The number of the latest record that these nodes know to have formed; -1 for none. */
+    private static long lastFormed(List<NodeReport> some) {
+        return some.stream().filter(node -> node.rules() >= NodeReport.FIRST_WITH_RECORDS)
+                .flatMap(node -> node.voting().history().formed().stream())
+                .mapToLong(VotingRecord::number).max().orElse(-1);
     }
 
     private static String releaseOf(NodeReport old) {
-        return old.rules() == 0 ? "0.1.0" : "0.2.0";
+        return switch (old.rules()) {
+            case 0 -> "0.1.0";
+            case NodeReport.FIRST_WITH_RECORDS -> "0.3.0";
+            default -> "0.2.0";
+        };
     }
 }

@@ -21,7 +21,7 @@ import org.quorate.cman.core.voting.VotingHistory;
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param seen           the highest epoch number that an earlier start has left on the disk; 0 for none
  * @param history        the voting records that it has left there
- * @param rules          that it announces: {@link NodeReport#RULES}, unless a test has it stand in for 0.3.0
+ * @param rules          that it announces: {@link NodeReport#RULES}, unless a test has it stand in for another release
  */
 public record LocalIdentity(
         Peer peer,

@@ -253,9 +253,8 @@ public final class LocalMember {
 
     /** rgmanager needs the keepers for its report, which it sends as soon as it hears of the epoch. */
     private Optional<MembershipEffect> announceKeepers(Agreement next) {
-        var keepers = next.quorate() ? next.keepers() : Optional.<Keepers>empty();
-        return keepers.flatMap(named -> groups.ownerOf(Keepers.OWNER)
-                .map(client -> new MembershipEffect.TellClient(client, named.announcement(next.number(), self.id()))));
+        return groups.ownerOf(Keepers.OWNER).filter(_ -> next.quorate()).map(client ->
+                new MembershipEffect.TellClient(client, next.keepers().announcement(next.number(), self.id())));
     }
 
     private List<MembershipEffect> settledSince(List<Victim> before) {

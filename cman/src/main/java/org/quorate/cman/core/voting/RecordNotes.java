@@ -6,7 +6,7 @@ import org.quorate.wire.Positional;
 import org.quorate.wire.internal.Keepers;
 
 /**
- * Facts that each voting record hands on to the next, and that do not bear on quorum. A quorum disk and a node of
+ * Facts that each voting record hands on to the next, and that do not bear on quorum. A quorum disk and a file of
  * release 0.3.0 keep a record without them.
  *
  * @param keepers  of rgmanager's stored values

@@ -39,10 +39,9 @@ public final class MembershipLease {
         this.me = me;
     }
 
-    /** An epoch is a confirmation by all its members. A member of 0.3.0 would confirm nothing while a disk is slow. */
+    /** An epoch is a confirmation by all its members. */
     public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
-        boolean allAnswer = agreement.nodes().stream().allMatch(node -> node.rules() >= NodeReport.FIRST_WITH_LEASE);
-        record = allAnswer ? agreement.record() : Optional.empty();
+        record = agreement.record();
         confirmed.clear();
         agreement.nodes().stream().map(NodeReport::peer).filter(this::isOther)
                 .forEach(peer -> confirmed.put(peer, now));

@@ -23,7 +23,6 @@ class ColdStartRuleTest {
           1110 clean_start wait_for_all  | a b      | -          | NONE    | a first start waits too
           1110 watchdog wait_for_all     | a*% b*   | 1:1110:abc | NONE    | a mere meeting passes on no record
           1110 wait_for_all              | a*% b*   | 1:1110:abc | NONE    | they would fence one that overrode
-          1110 watchdog wait_for_all     | a*% b*~  | 1:1110:abc | goes on | a member of 0.3.0 decides so
           1110 watchdog wait_for_all     | a* b* c* | 1:1110:abc | goes on | all are present
           1110 watchdog wait_for_all     | a b*     | 1:1110:abc | goes on | a warm member needs no exception
           1110 watchdog wait_for_all     | a b      | 1:110:ab   | goes on | an added node starts no wait
@@ -50,7 +49,6 @@ class ColdStartRuleTest {
           1110 watchdog         | a*       | 2:1100:ab              | false     | a cold node may have missed a takeover
           1110 watchdog         | a b      | -                      | true      | a majority starts for the first time
           1110 watchdog         | a* b*    | ?1:1110:abc; -         | false     | one that has lost its file is not new
-          1110 watchdog         | a* b*~   | ?1:1110:abc; -         | true      | a member of 0.3.0 decides so
           1110 watchdog         | a        | -                      | false     | a minority needs an order for that
           110 watchdog two_node | a*       | 1:110:ab               | true      | two_node never skips rule 3
           1110 watchdog         | a!       | 1:1110:abc             | true      | an administrator takes the risk

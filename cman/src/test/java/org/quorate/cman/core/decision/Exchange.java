@@ -39,7 +39,7 @@ final class Exchange {
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
      *                orders to expect one vote, ^ took over alone, &lt;&lt; runs release 0.1.0, &lt; 0.2.0, ~ 0.3.0,
-     *                ? has since been quorate by the rules of 0.2.0, % has met a node that had been quorate
+     *                ? 0.4.0, % has met a node that had been quorate
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
@@ -100,7 +100,7 @@ final class Exchange {
         var voting = new VotingReport(history, false, VotingHistory.BLANK, settings, fencings,
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? last : 0,
-                member.contains("?") ? last + 1 : 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers,
+                0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers,
                 false);
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, settings.expected(), file.contains("two_node"), -1, running || member.contains("%"),
@@ -111,6 +111,9 @@ final class Exchange {
     private static int rules(String member) {
         if (member.contains("<")) {
             return member.contains("<<") ? 0 : 1;
+        }
+        if (member.contains("?")) {
+            return NodeReport.LAST_RELEASE;
         }
         return member.contains("~") ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
     }

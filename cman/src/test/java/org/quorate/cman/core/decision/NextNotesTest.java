@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cman.core.voting.Notation;
@@ -40,16 +39,6 @@ class NextNotesTest {
 
         long era = Long.parseLong(next.replace("?", ""));
         assertThat(named).as(because).isEqualTo(next.endsWith("?") ? Keepers.unknown(era) : keepers(era));
-    }
-
-    @Test
-    void memberOfTheFormerReleaseLeavesTheRecordWithoutNotes() {
-        var record = Notation.history("1:1110:abc").last().orElseThrow().with(new RecordNotes(keepers(4), List.of()));
-
-        var agreement = new Exchange("1110", "a b~", List.of(VotingHistory.of(record))).decide();
-
-        assertThat(agreement.record().orElseThrow().hasNotes()).isFalse();
-        assertThat(agreement.keepers()).isEmpty();
     }
 
     private static Keepers keepers(long era) {

@@ -25,7 +25,7 @@ class UnbrokenMembershipsTest {
           5ab, 5ab 6ab                | true         | true      | the later record has it as a member
           5ab, 5ab 6ab, 6ab 7ab       | true         | true      | all later records have it as a member
           4b, 5ab 6ab                 | true         | true      | both were learned at once
-          5ab, 5ab 6ab                | false        | false     | release 0.3.0 counts only its installed votes
+          5ab, 5ab 6ab                | false        | false     | the asker counts only its installed votes
           5ab, 5ab 6b                 | true         | false     | a later record leaves it out
           5ab, 5ab 6b, 5ab 7ab        | true         | false     | the record that was replaced may have formed
           5ab, 5ab 6b 7ab             | true         | false     | one of two pending records leaves it out
