@@ -30,6 +30,7 @@ import org.quorate.config.xml.Problem;
  */
 @Timeout(60)
 class ClusterFuzzTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int ROUNDS = Integer.getInteger("quorate.fuzz.rounds", 4_000);
     private static final List<String> DICTIONARY = List.of("<", ">", "/>", "</", "\"", "'", "&", "&lt;", "&#10;",
             "&#x1F600;", "<!--", "-->", "<![CDATA[", "]]>", "<?", "?>", "<!DOCTYPE x>", "\r", "\r\n", "\n", "\t", "=",
@@ -42,7 +43,7 @@ class ClusterFuzzTest {
     @ValueSource(ints = {1, 2, 3})
     void aDamagedFileIsReadAndJudgedWithoutAnException(int seed) throws Exception {
         List<byte[]> corpus = corpus();
-        Random random = new Random(seed);
+        Random random = new Random(FIRST_SEED + seed);
         for (int round = 0; round < ROUNDS; round++) {
             byte[] bytes = damaged(corpus, random);
             try {
@@ -58,7 +59,7 @@ class ClusterFuzzTest {
     @ValueSource(ints = {4, 5})
     void editChangesOnlyItsTarget(int seed) throws Exception {
         List<byte[]> corpus = corpus();
-        Random random = new Random(seed);
+        Random random = new Random(FIRST_SEED + seed);
         for (int round = 0; round < ROUNDS / 2; round++) {
             byte[] bytes = random.nextInt(4) == 0 ? corpus.get(random.nextInt(corpus.size())) : damaged(corpus, random);
             try {

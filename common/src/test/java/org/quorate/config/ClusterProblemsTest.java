@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.xml.Problem;
 
 class ClusterProblemsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String NODES = "<clusternodes><clusternode name='a' nodeid='1'/><clusternode name='b' "
             + "nodeid='2'/></clusternodes>";
 
@@ -203,7 +204,7 @@ class ClusterProblemsTest {
         String[] pieces = whole.split("\"");
         String[] values = {"", "-1", "0", "65535", "2147483647", "99999999999", "yes", "::", "fe80::1%x", "ff02::1",
             "0x1", "&#10;", "n1", "225.0.0", "pdu", "\u00e4"};
-        Random random = new Random(7);
+        Random random = new Random(FIRST_SEED + 7);
         for (int round = 0; round < 3_000; round++) {
             String[] damaged = pieces.clone();
             for (int hit = 0; hit < 4; hit++) {

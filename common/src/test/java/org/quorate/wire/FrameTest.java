@@ -15,6 +15,8 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.wire.Frame.Kind;
 
 class FrameTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @Test
     void aFrameComesBackAsItWas() throws Exception {
         for (var kind : Kind.values()) {
@@ -50,7 +52,7 @@ class FrameTest {
 
     @Test
     void splitsFramesInARowAndLosesNoByteOfAnythingElse() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         for (int round = 0; round < 2_000; round++) {
             var frames = random.ints(random.nextInt(4), 0, 20)
                     .mapToObj(length -> new Frame(Kind.EVENT, 1, 0, new byte[length]).bytes().array()).toList();

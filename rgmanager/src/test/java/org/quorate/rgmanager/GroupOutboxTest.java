@@ -18,6 +18,7 @@ import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 
 class GroupOutboxTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final List<String> STEPS = List.of("a", "a", "a", "a", "large", "busy", "idle", "wait", "epoch",
             "stale");
 
@@ -57,7 +58,7 @@ class GroupOutboxTest {
 
     @Test
     void deliversEveryMessageOnceAndInOrder() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         take("epoch");
         IntStream.range(0, 5000).forEach(_ -> take(STEPS.get(random.nextInt(STEPS.size()))));
         take("idle");

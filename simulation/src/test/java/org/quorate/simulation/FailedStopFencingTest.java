@@ -20,6 +20,7 @@ import org.quorate.simulation.daemon.Site;
 
 /** Stops fail with {@code stop_failure="fence"}, in whole clusters and under all invariants. */
 class FailedStopFencingTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Pattern FENCED = Pattern.compile("(\\S+) must be fenced: it could not stop");
 
     private final SortedSet<String> fenced = new TreeSet<>();
@@ -60,7 +61,7 @@ class FailedStopFencingTest {
 
     @Test
     void noServiceHasTwoOwnersAmongAllOtherFaults() throws IOException {
-        for (long seed = 1; seed <= Long.getLong("quorate.stop.seeds", 8); seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Long.getLong("quorate.stop.seeds", 8); seed++) {
             var fixture = Scenario.fixture(seed);
             var time = Duration.ofMinutes(Scenario.MINUTES);
             Scenario.of(seed, fixture, conf(fixture, seed % 3 == 0 ? 1 : 0)).tracedTo(trace).with(site -> {

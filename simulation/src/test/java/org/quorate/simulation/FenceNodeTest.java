@@ -10,11 +10,13 @@ import org.quorate.api.cman.NodeId;
 
 /** An administrator tests fencing on a healthy cluster. */
 class FenceNodeTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @ParameterizedTest(name = "{0}: node {1} fences node {2}")
     @CsvSource({"two-nodes.conf,1,2", "two-nodes.conf,2,1", "three-nodes.conf,1,3", "three-nodes.conf,3,2",
         "five-nodes.conf,4,1"})
     void cutsThePowerOfAMemberOnce(String fixture, int by, int victim) {
-        for (long seed = 1; seed <= 10; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 10; seed++) {
             var trace = new ArrayList<String>();
             Scenario.always(Simulation.of(seed, fixture), fixture.startsWith("two")).tracedTo(trace::add)
                     .with(site -> site.strike(Duration.ofSeconds(60), () -> {

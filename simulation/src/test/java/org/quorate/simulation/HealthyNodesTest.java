@@ -15,6 +15,7 @@ import org.quorate.simulation.world.WorldEvent;
 
 /** Ordinary events in clusters with only watchdogs and the default timeouts. None may cost a healthy node. */
 class HealthyNodesTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String WEB = "service:web";
     private static final String THREE = selfFencing(Simulation.text("three-nodes.conf"));
     private static final String FIVE = selfFencing(Simulation.text("five-nodes.conf"));
@@ -75,7 +76,7 @@ class HealthyNodesTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {9, 10, 11, 12})
     void theOwnerAndItsHeirLeaveInOrderWhileADiskStalls(long seed) {
-        Script.play(WatchdogScenario.cluster(seed, THREE), script -> {
+        Script.play(WatchdogScenario.cluster(FIRST_SEED + seed, THREE), script -> {
             script.withoutLockUsers();
             script.startAll();
             script.place(WEB, 1);

@@ -17,6 +17,7 @@ import org.quorate.simulation.world.WorldEvent;
 
 /** The network fails for longer than the token timeout and returns, with nobody there to help. */
 class OutageTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 5);
     private static final Duration OUTAGE = Duration.ofSeconds(25);
 
@@ -53,7 +54,7 @@ class OutageTest {
         "five-nodes.conf, 1 2 3 4 5, 0", "five-nodes.conf, 2 5 1 4 3, 4", "five-nodes.conf, 12 34 5, 4"})
     void partitionsWithoutQuorumMergeAndNoDaemonExits(String fixture, String partitions, int apart) {
         var parts = List.of(partitions.split(" ")).stream().map(OutageTest::ids).toList();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
             run(seed, fixture, site -> {
                 site.world().watch(events::add);
                 IntStream.range(1, parts.size()).forEach(i -> site.world().time().after(
@@ -70,7 +71,7 @@ class OutageTest {
     void aFencedNodeThatWaitsAloneJoinsAndNothingStops(int waiting) {
         var loser = new NodeId(waiting);
         var winner = new NodeId(3 - waiting);
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
             run(seed, "two-nodes.conf", site -> {
                 site.fences().unreachable(loser, winner);
                 var mend = cut(site, List.of(loser), List.of(winner));

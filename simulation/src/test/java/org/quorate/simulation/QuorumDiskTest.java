@@ -21,6 +21,7 @@ import org.quorate.simulation.world.WorldEvent;
 
 /** Whole clusters with a quorum disk. */
 class QuorumDiskTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Duration FORMING = Duration.ofSeconds(40);
     private static final int SEEDS_PER_CASE = 3;
 
@@ -63,7 +64,7 @@ class QuorumDiskTest {
           five  | 1          | cut 01, lower-score 234     | 234
         """)
     void survivorsNeverLoseQuorumAndACutOffNodeIsFencedOnce(String nodes, int votes, String faults, String survivors) {
-        for (long seed = 0; seed < SEEDS_PER_CASE; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS_PER_CASE; seed++) {
             var expected = new ArrayList<NodeId>();
             QuorumDiskScenario.withoutFaults(seed, nodes + "-nodes.conf", "votes='" + votes + "'")
                     .with(site -> site.world().watch(this::record))

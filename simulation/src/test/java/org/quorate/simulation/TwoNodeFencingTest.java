@@ -14,6 +14,7 @@ import org.quorate.simulation.daemon.Site;
 
 /** Two nodes that lose each other: who is cut off, when, and who never is. */
 class TwoNodeFencingTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -51,7 +52,7 @@ class TwoNodeFencingTest {
     @ParameterizedTest
     @EnumSource
     void fencesExactlyOneOfTwoHealthyNodes(Trouble trouble) {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
             var cuts = cuts(seed, MINUTE.multipliedBy(5), site -> site.strike(MINUTE, () -> {
                 cut(site);
                 trouble.change.accept(site);

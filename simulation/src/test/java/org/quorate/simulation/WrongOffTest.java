@@ -14,6 +14,7 @@ import org.quorate.simulation.daemon.Site;
 
 /** Fence devices that say "off" of a machine that runs, or would run on, under all invariants. */
 class WrongOffTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
     private static final Duration SETTLED = Duration.ofSeconds(30);
@@ -47,7 +48,7 @@ class WrongOffTest {
 
     @Test
     void exactlyOneOfTwoSurvivesAPartitionInWhichBothDevicesSayOff() {
-        for (long seed = 1; seed <= 10; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 10; seed++) {
             var lines = trace(seed, "two-nodes.conf", Duration.ofMinutes(3), site ->
                     site.strike(SETTLED, () -> {
                         List.of(ONE, TWO).forEach(node -> site.fences().deny(node, 1));
@@ -61,7 +62,7 @@ class WrongOffTest {
     @Test
     void aSuspendedNodeIsFencedAndNotResumed() {
         // Some simulated devices never switch on again, so one seed would prove nothing.
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 5; seed++) {
             var lines = trace(seed, "three-nodes.conf", SETTLED.plusSeconds(10),
                     site -> site.strike(SETTLED, () -> site.fences().suspend(ONE)));
             assertThat(lines).anyMatch(line -> line.contains("fence node1 success: fenced by method 1"));

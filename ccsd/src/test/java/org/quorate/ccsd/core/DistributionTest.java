@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An update asked of one configuration daemon: in force on all members or on none, and who asked is told. */
 class DistributionTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Candidate TWO = Wired.TWO;
 
     @Test
@@ -122,7 +123,7 @@ class DistributionTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void afterAnyCourseOfEventsAllMembersHaveOneVersion(long start) {
-        for (long seed = start * 1000; seed < start * 1000 + 60; seed++) {
+        for (long seed = FIRST_SEED + start * 1000; seed < FIRST_SEED + start * 1000 + 60; seed++) {
             var random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
             var cluster = new Wired(1, 2, 3);
             long epoch = 0;

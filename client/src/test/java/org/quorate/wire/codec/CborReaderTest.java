@@ -14,13 +14,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CborReaderTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     private static CborReader reader(String hex) {
         return new CborReader(HexFormat.of().parseHex(hex));
     }
 
     @Test
     void readsWhatJacksonWrites() throws IOException {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         for (int round = 0; round < 500; round++) {
             long number = random.nextLong() >> random.nextInt(Long.SIZE);
             // Jackson splits long texts into chunks.

@@ -27,6 +27,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 @Tag("system")
 @Tag("seeds")
 class MembershipPropertiesTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int NODES = 5;
     private static final int STEPS = 120;
 
@@ -39,7 +40,7 @@ class MembershipPropertiesTest {
     private record Installed(String by, Set<String> members) {}
 
     static LongStream seeds() {
-        return LongStream.range(0, 500);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + 500);
     }
 
     @ParameterizedTest(name = "seed {0}")

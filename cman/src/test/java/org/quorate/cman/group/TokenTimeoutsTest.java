@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TokenTimeoutsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
         # first | then | member | shortest | longest | because
@@ -36,7 +38,7 @@ class TokenTimeoutsTest {
 
     @Test
     void nobodyWaitsLessThanAnotherBeatsForInAnyOrderOfOneUpdate() {
-        for (int seed = 0; seed < 200; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 200; seed++) {
             var random = new Random(seed);
             long before = 1 + random.nextInt(50);
             long after = 1 + random.nextInt(50);

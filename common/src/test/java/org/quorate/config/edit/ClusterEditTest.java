@@ -16,6 +16,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 
 class ClusterEditTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String FILE = """
             <?xml version="1.0"?>
             <!-- ours -->
@@ -125,7 +126,7 @@ class ClusterEditTest {
     @Test
     void preservesTextOutsideTheEdit() {
         String[] blanks = {"", " ", "\n", "\n\t", "<!-- </x> -->", "\r\n   ", "<![CDATA[<x>]]>", "<?p x?>"};
-        Random random = new Random(3);
+        Random random = new Random(FIRST_SEED + 3);
         for (int round = 0; round < 2_000; round++) {
             StringBuilder text = new StringBuilder("<r k='0'>");
             for (int i = 0; i < 6; i++) {

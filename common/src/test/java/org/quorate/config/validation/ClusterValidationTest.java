@@ -18,6 +18,7 @@ import org.quorate.config.xml.Problem;
 
 /** Findings beyond those that stop the daemons. */
 class ClusterValidationTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String NODES = "<clusternodes><clusternode name='a' nodeid='1'/><clusternode name='b' "
             + "nodeid='2'/></clusternodes>";
 
@@ -266,7 +267,7 @@ class ClusterValidationTest {
         String[] pieces = new String(everything(), UTF_8).split("\"");
         String[] values = {"", "-1", "0", "1", "65535", "2147483647", "99999999999", "yes", "::", "ff02::1", "&#10;",
             "n1", "pdu", "\u00e4", "web", "all"};
-        Random random = new Random(11);
+        Random random = new Random(FIRST_SEED + 11);
         for (int round = 0; round < 2_000; round++) {
             String[] damaged = pieces.clone();
             for (int hit = 0; hit < 4; hit++) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterFileTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @ParameterizedTest
     @CsvSource({"UTF-8, false", "UTF-8, true", "ISO-8859-1, false", "UTF-16LE, true", "UTF-16BE, true"})
     void acceptsWhiteSpaceBeforeTheDeclaration(Charset charset, boolean marked) {
@@ -193,7 +195,7 @@ class ClusterFileTest {
                 <cluster name="a" config_version="1"><!-- c --><cman two_node='1'/>&amp;&#65;<![CDATA[x]]>
                 <clusternodes><clusternode name="ä" nodeid="1"/></clusternodes></cluster>
                 """.getBytes(UTF_8);
-        Random random = new Random(42);
+        Random random = new Random(FIRST_SEED + 42);
         for (int round = 0; round < 20_000; round++) {
             byte[] damaged = Arrays.copyOf(whole, random.nextBoolean() ? whole.length : random.nextInt(whole.length));
             for (int hit = random.nextInt(3); hit >= 0 && damaged.length > 0; hit--) {

@@ -9,9 +9,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
 class HmacTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @Test
     void agreesWithTheJdkAtEveryLength() throws GeneralSecurityException {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         var key = new byte[Hmac.BYTES];
         var prefix = new byte[Long.BYTES];
         var body = new byte[300];

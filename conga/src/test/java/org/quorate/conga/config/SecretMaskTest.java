@@ -10,6 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretMaskTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     private final SecretMask mask = new SecretMask();
 
     @ParameterizedTest
@@ -65,7 +67,7 @@ class SecretMaskTest {
 
     @Test
     void noTypingInTheEditorUncoversASecret() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         var original = new ConfigText("<a b='c' passwd=\"S3'\"/><d key='S3\"'/>");
         for (int round = 0; round < 3000; round++) {
             var text = original;

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class MessageTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
 
     private static final String VALID = """
             <?xml version="1.0"?><ricci version="1.0" function="process_batch"><batch><module name="cluster">
@@ -22,7 +23,7 @@ class MessageTest {
 
     @Test
     void damagedMessageIsReadOrRefusedWithoutAnException() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         var readable = new ArrayList<Boolean>();
         for (int round = 0; round < 3000; round++) {
             var text = new StringBuilder(VALID);

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whole clusters at random, from seeds; a failing seed replays exactly. */
 class LockClusterTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 150);
 
     @Test
@@ -23,7 +24,7 @@ class LockClusterTest {
 
     private static void runAll(int size, int quorum, int first) {
         long only = Long.getLong("quorate.seed", -1);
-        for (int seed = first; seed < first + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + first; seed < FIRST_SEED + first + SEEDS; seed++) {
             if (only < 0 || seed == only) {
                 run(seed, size, quorum);
             }

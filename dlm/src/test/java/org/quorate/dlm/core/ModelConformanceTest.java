@@ -22,6 +22,7 @@ import org.quorate.dlm.core.state.LockEffect;
 
 /** Random operations on three nodes, with moving masters and new epochs, must end exactly as {@link LockModel} says. */
 class ModelConformanceTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final List<LockFlag> FLAGS = List.of(LockFlag.NOQUEUE, LockFlag.VALBLK, LockFlag.VALBLK,
             LockFlag.VALBLK, LockFlag.QUECVT, LockFlag.IVVALBLK, LockFlag.CONVDEADLK, LockFlag.NODLCKWT,
             LockFlag.EXPEDITE, LockFlag.NOQUEUEBAST, LockFlag.HEADQUE, LockFlag.NOORDER, LockFlag.ALTPR,
@@ -34,7 +35,7 @@ class ModelConformanceTest {
     @ParameterizedTest(name = "{0} locks")
     @ValueSource(ints = {1, 2, 3, 4, 6, 12})
     void answersAndNotifiesAsTheModelDoes(int locks) {
-        var random = new Random(locks);
+        var random = new Random(FIRST_SEED + locks);
         var notified = new TreeSet<Integer>();
         for (int step = 0; step < 5000; step++) {
             if (random.nextInt(50) == 0) {

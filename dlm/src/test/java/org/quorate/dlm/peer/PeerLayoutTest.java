@@ -26,6 +26,7 @@ import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.wire.MalformedFrameException;
 
 class PeerLayoutTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final LockResource NAME = LockResource.of("rgmanager", "rg=\"service:Büro\"");
     private static final StoredValue VALUE = new StoredValue(7, ValueBlock.of("seven"), false, true);
 
@@ -79,7 +80,7 @@ class PeerLayoutTest {
     @Test
     void randomInputIsAMessageOrRefused() {
         var layout = new PeerLayout();
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         for (var message : messages()) {
             var good = layout.write(new SequencedMessage(1, 2, message));
             for (int i = 0; i < 300; i++) {

@@ -36,6 +36,7 @@ import org.quorate.time.Moment;
  * interfere: nobody is cut off by two at once or by a minority, and in the end no victim is left.
  */
 class ManyDomainsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int NODES = 5;
 
     private final SortedMap<NodeId, FenceDomain> domains = new TreeMap<>();
@@ -50,7 +51,7 @@ class ManyDomainsTest {
 
     @RepeatedTest(300)
     void noVictimIsCutOffTwiceAtOnceAndNoneIsLeft(RepetitionInfo repetition) {
-        random = new Random(repetition.getCurrentRepetition());
+        random = new Random(FIRST_SEED + repetition.getCurrentRepetition());
         ids().forEach(this::boot);
         install(List.of(), List.copyOf(domains.keySet()));
         for (int step = 0; step < 400; step++) {

@@ -20,6 +20,7 @@ import org.quorate.fenced.core.state.FenceMessage.Services;
 
 /** Wherever the split comes, the two halves never act at the same moment. */
 class RaceTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Duration DELAY = Duration.ofSeconds(4);
 
     private static final class Half {
@@ -71,7 +72,7 @@ class RaceTest {
 
     @RepeatedTest(2000)
     void theHalvesActAtDifferentMoments(RepetitionInfo repetition) {
-        var random = new Random(repetition.getCurrentRepetition());
+        var random = new Random(FIRST_SEED + repetition.getCurrentRepetition());
         var halves = List.of(new Half(1, 2), new Half(2, 1));
         for (int step = random.nextInt(40); step > 0; step--) {
             var half = halves.get(random.nextInt(2));

@@ -16,6 +16,8 @@ import org.quorate.postgres.core.fact.Standbys;
 
 /** The texts that nodes share or store, among them those that release 0.3.0 has written. */
 class FormsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     @ParameterizedTest
     @ValueSource(strings = {"3 7724973012483722962 15 5432 2 1 node1", "3 7 15 5432 2 1 b.example.org a c"})
     void aRecordOfTheLastReleaseIsReadWhole(String text) {
@@ -61,7 +63,7 @@ class FormsTest {
 
     @Test
     void noTextBreaksAParser() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         var words = List.of("", " ", "1", "99999999999999999999", "-1", "primary", "forked", "ANY 1 (", "\"", ")",
                 "\n");
         for (int i = 0; i < 20_000; i++) {

@@ -13,15 +13,18 @@ import org.junit.jupiter.api.Test;
  * seeds, and {@code -Dquorate.trace} the lines that a failure shows.
  */
 class SimulationTest {
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 150);
+
     @Test
     void noAcknowledgedCommitIsLostAndTheClusterComesBack() {
-        run(Long.getLong("quorate.first", 1), Integer.getInteger("quorate.seeds", 150));
+        run(Long.getLong("quorate.first", 1), SEEDS);
     }
 
     @Test
     @Tag("nightly")
-    void theSameWithSeedsThatNoRunHasHad() {
-        run(System.currentTimeMillis(), 3000);
+    @Tag("seeds")
+    void theSameWithMoreSeeds() {
+        run(Long.getLong("quorate.first", 1) + SEEDS, 3000);
     }
 
     private static void run(long first, int seeds) {

@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The recorded reasons for placements: three nodes and their managers on virtual time. */
 class DecisionsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final ServiceName APP = ServiceName.parse("app");
     private static final ServiceName WEB = ServiceName.parse("web");
     private static final ServiceName LATER = ServiceName.parse("later");
@@ -204,7 +205,7 @@ class DecisionsTest {
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void keepsAtMostTenDecisionsInOrder(int seed) {
-        var random = new Random(seed);
+        var random = new Random(FIRST_SEED + seed);
         world.agentFailures = 0.2;
         for (int round = 0; round < 20; round++) {
             var node = world.node(1 + random.nextInt(3));

@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** Services that were busy, or requested twice, when they were to be placed. */
 class DeferredPlacementsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name="third" ordered="1"><failoverdomainnode name="n3" priority="1"/>
             <failoverdomainnode name="n1" priority="2"/></failoverdomain>
@@ -27,11 +28,11 @@ class DeferredPlacementsTest {
 
     private static final String CENTRAL = "central_processing=\"1\"";
 
-    private static World world(int seed, int nodes, String services) {
+    private static World world(long seed, int nodes, String services) {
         return world(seed, nodes, "", services);
     }
 
-    private static World world(int seed, int nodes, String mode, String services) {
+    private static World world(long seed, int nodes, String mode, String services) {
         var world = new World(new Random(seed), nodes, () -> Fixture.configuration(1, nodes, mode, DOMAINS + services));
         pass(world, 30);
         return world;
@@ -76,7 +77,7 @@ class DeferredPlacementsTest {
 
     @Test
     void failsBackAServiceThatWasBusy() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");
             // Whatever is under way at each moment in which the best node is away or back.
             for (int round = 0; round < 4; round++) {
@@ -94,7 +95,7 @@ class DeferredPlacementsTest {
 
     @Test
     void restartsDependentsForAnyInterleaving() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, "<service name='db'><ip address='10.0.0.1'/></service>"
                     + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>");
             for (int target : new int[] {1, 2, 3, 1}) {
@@ -107,7 +108,7 @@ class DeferredPlacementsTest {
 
     @Test
     void keepsADependentIfItsDependencyHasRecovered() {
-        for (int seed = 0; seed < 10; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 10; seed++) {
             var world = world(seed, 1, "<service name='db'><ip address='10.0.0.1'/></service>"
                     + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>");
             // Its check lasts while what it depends on fails and recovers.
@@ -219,7 +220,7 @@ class DeferredPlacementsTest {
 
     @Test
     void twoStartsAtOnceLeaveAnExclusiveServiceAlone() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 1, """
                     <service name='a' autostart='0' exclusive='1'><ip address='10.0.0.1'/></service>
                     <service name='b' autostart='0' exclusive='1'><ip address='10.0.0.2'/></service>""");
@@ -232,13 +233,13 @@ class DeferredPlacementsTest {
 
     @Test
     void skipsANodeThatHasJustBecomeFull() {
-        for (int seed = 0; seed < 60; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 60; seed++) {
             var world = world(seed, 3, """
                     <service name='web'><ip address='10.0.0.1'/></service>
                     <service name='alone' autostart='0' exclusive='1'><ip address='10.0.0.2'/></service>""");
             int owner = record(world, "web").owner();
             int other = owner == 3 ? 2 : 3;
-            act(world, owner, ServiceRequest.RELOCATE, "web", 0, seed);
+            act(world, owner, ServiceRequest.RELOCATE, "web", 0, (int) (seed - FIRST_SEED));
             act(world, other, ServiceRequest.ENABLE, "alone", 0, 0);
             pass(world, 20);
             assertThat(record(world, "web").state()).as("seed %d", seed).isEqualTo(ServiceState.STARTED);
@@ -269,7 +270,7 @@ class DeferredPlacementsTest {
 
     @Test
     void disableWinsOverAConcurrentStart() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             act(world, 1, ServiceRequest.STOP_USER, "web", 0);
             world.ask(world.node(2), new RgRequest.Act(ServiceRequest.ENABLE, ServiceName.parse("web"), 0, false));
@@ -284,7 +285,7 @@ class DeferredPlacementsTest {
     /** Somebody who wants to start it has just heard that it runs, and writes so. */
     @Test
     void disabledVmStaysDisabledWhenFoundRunning() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 100; seed++) {
             var world = world(seed, 3, "<vm name='guest'/>");
             int owner = record(world, "vm:guest").owner();
             int asking = owner % 3 + 1;
@@ -304,7 +305,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void anAutomaticServiceThatChangesAsAWholeComesBack(String mode) {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
                     + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"
@@ -320,7 +321,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void restartsAServiceAfterAFailedPartialStop(String mode) {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/><ip address='10.0.0.2'/>"
                     + "</service>");
             world.stopFailures = 1;
@@ -340,7 +341,7 @@ class DeferredPlacementsTest {
     @ValueSource(strings = {"", CENTRAL})
     void restartsAServiceIfItsManagerDiesDuringTheChange(String mode) {
         int died = 0;
-        for (int seed = 0; seed < 40; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 40; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             int owner = record(world, "web").owner();
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
@@ -363,7 +364,7 @@ class DeferredPlacementsTest {
     void startsAServiceWhenMembersUpdateAtDifferentTimes() {
         String services = "<service name='db' domain='third'><ip address='10.0.0.1'/></service>"
                 + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>";
-        for (int seed = 0; seed < 100; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 100; seed++) {
             var world = world(seed, 3, services);
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS + services
                     + "<service name='a'/><service name='b'/><service name='c'/><service name='d'/>"));
@@ -375,7 +376,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void restartsAServiceIfTheConfigurationArrivesTwice(String mode) {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             var owner = world.node(record(world, "web").owner());
             var next = Fixture.configuration(2, 3, mode, DOMAINS
@@ -392,7 +393,7 @@ class DeferredPlacementsTest {
 
     @Test
     void restartsAServiceIfMembersCannotAgreeDuringTheChange() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS
                     + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"

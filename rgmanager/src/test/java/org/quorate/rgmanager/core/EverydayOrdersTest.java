@@ -26,6 +26,8 @@ import org.quorate.api.rgmanager.ServiceResult;
 @ParameterizedClass(name = "central {0}")
 @ValueSource(booleans = {false, true})
 class EverydayOrdersTest extends OrderCases {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     EverydayOrdersTest(boolean central) {
         super(central);
     }
@@ -77,8 +79,8 @@ class EverydayOrdersTest extends OrderCases {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void randomOrdersAndFaultsLeaveOneOwnerAndTheLastBan(long seed) {
-        start(seed, PLAIN + FOLLOWER);
-        var chance = new Random(seed);
+        start(FIRST_SEED + seed, PLAIN + FOLLOWER);
+        var chance = new Random(FIRST_SEED + seed);
         world.agentFailures = 0.03;
         for (int step = 0; step < 60; step++) {
             var node = world.node(1 + chance.nextInt(3));

@@ -33,6 +33,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 @ParameterizedClass(name = "central {0}")
 @ValueSource(booleans = {false, true})
 class HandsOffTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name="first" ordered="1"><failoverdomainnode name="n1" priority="1"/>
               <failoverdomainnode name="n2" priority="2"/><failoverdomainnode name="n3" priority="3"/>
@@ -254,6 +255,6 @@ class HandsOffTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(30, 30 + Long.getLong("quorate.handsOffSeeds", 6));
+        return LongStream.range(FIRST_SEED + 30, FIRST_SEED + 30 + Long.getLong("quorate.handsOffSeeds", 6));
     }
 }

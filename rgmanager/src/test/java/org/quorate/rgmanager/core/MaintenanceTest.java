@@ -20,6 +20,7 @@ import org.quorate.api.rgmanager.ServiceState;
 
 /** A node in maintenance: three nodes and their managers on virtual time, deciding each for itself and centrally. */
 class MaintenanceTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String EACH = "";
     private static final String ONE = "central_processing=\"1\"";
     private static final String RM = """
@@ -80,7 +81,7 @@ class MaintenanceTest {
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
     void movesServicesAwayOnceAndBackAfterwards(String how) {
-        for (long seed = 1; seed <= 12; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 12; seed++) {
             begin(seed, how);
             assertThat(owners()).as("seed " + seed).containsOnlyKeys("a", "b", "c", "bound").containsValue(3);
             assertThat(owners().values()).containsOnly(3);

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** One member decides for all, and another one when that is gone; and what a member learns that comes later. */
 class MasterChangesTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final ServiceName A = ServiceName.parse("a");
     private static final String RM = "<service name=\"a\"><ip address=\"10.0.0.1\"/></service><service name=\"b\"/>";
     private static final int SEEDS = 60;
@@ -83,7 +84,7 @@ class MasterChangesTest {
 
     @Test
     void answersAndStartsTheServiceDespiteLosingTheMaster() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
             begin(seed, "central_processing=\"1\"");
             var chance = new Random(seed);
             int owner = record(3).owner();
@@ -113,7 +114,7 @@ class MasterChangesTest {
 
     @Test
     void newMasterHandlesPendingEvents() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
             begin(seed, 5, "central_processing=\"1\"");
             if (record(2).owner() != 3) {
                 world.ask(world.node(2), new RgRequest.Act(ServiceRequest.RELOCATE, A, 3, false));

@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceState;
 
 /** A VM moves while it runs: its lock follows, and whoever dies meanwhile, it runs once. */
 class MigrationTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final ServiceName VM = new ServiceName("vm:guest");
     private static final Duration A_WHILE = Duration.ofSeconds(30);
 
@@ -109,7 +110,7 @@ class MigrationTest {
     @ParameterizedTest(name = "{0} dies")
     @CsvSource({"source", "target", "third"})
     void vmRunsOnceAfterAnyNodeFails(String victim) {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 60; seed++) {
             var world = world(seed);
             int owner = record(world, 1).owner();
             int target = other(owner);

@@ -22,6 +22,7 @@ import org.quorate.time.Moment;
 @Tag("system")
 @Tag("seeds")
 class NeverTwiceTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 100);
     private static final int LAST_VERSION = 1000;
     private static final String RM = """
@@ -78,7 +79,7 @@ class NeverTwiceTest {
     }
 
     private static void eachSeed(int seeds, Rules rules) {
-        long first = Long.getLong("quorate.seed", 1);
+        long first = Long.getLong("quorate.seed", FIRST_SEED + 1);
         for (long seed = first; seed < first + seeds; seed++) {
             seed(seed, rules);
         }

@@ -14,6 +14,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A change to the instances of a database on three nodes. n1 is the primary, and n2 the best replica. */
 class RollingRestartTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String PORT = "OCF_RESKEY_port";
     private static final Predicate<String> FOLLOWS = line -> line.startsWith("! service:front restarts: ");
     private static final String PROXY = """
@@ -70,7 +71,7 @@ class RollingRestartTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void replicasRestartOneAtATimeAndThePrimaryAfterOneSwitchover(long seed) {
-        start(seed, seed % 2 == 0, db(1));
+        start(FIRST_SEED + seed, seed % 2 == 0, db(1));
         update(db(2));
         assertThat(changes()).as(cluster::story).containsExactly("n3 stop", "n3 start", "n2 stop", "n2 start",
                 "n1 demote", "n2 promote", "n1 stop", "n1 start");

@@ -20,6 +20,8 @@ import org.quorate.api.rgmanager.ServiceState;
 @ParameterizedClass(name = "central {0}")
 @ValueSource(booleans = {false, true})
 class SettlingTest extends OrderCases {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     SettlingTest(boolean central) {
         super(central);
     }
@@ -27,7 +29,7 @@ class SettlingTest extends OrderCases {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void nothingHappensAfterTheClusterHasSettled(long seed) {
-        start(seed, PLAIN + FOLLOWER + REPLICATED);
+        start(FIRST_SEED + seed, PLAIN + FOLLOWER + REPLICATED);
         world.durations.put("start script:vip", Duration.ofSeconds(2));
 
         for (int[] maintained : List.of(new int[] {1}, new int[] {})) {

@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 
 /** VMs on the way while members die, are cut off and lose their quorum: none runs twice. */
 class VmsNeverTwiceTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 60);
     private static final List<ServiceName> VMS = List.of(new ServiceName("vm:g"), new ServiceName("vm:h"));
     private static final List<ServiceRequest> REQUESTS = List.of(ServiceRequest.MIGRATE, ServiceRequest.MIGRATE,
@@ -58,7 +59,7 @@ class VmsNeverTwiceTest {
     }
 
     private static void storms(int seeds, BiConsumer<World, Random> before) {
-        long first = Long.getLong("quorate.seed", 1);
+        long first = Long.getLong("quorate.seed", FIRST_SEED + 1);
         for (long seed = first; seed < first + seeds; seed++) {
             var chance = new Random(seed);
             var world = new World(chance, 3, () -> Fixture.configuration(3, "<vm name='g'/><vm name='h'/>"));

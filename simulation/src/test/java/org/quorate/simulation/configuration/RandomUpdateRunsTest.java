@@ -9,12 +9,13 @@ import org.junit.jupiter.api.Test;
 
 /** From two to five nodes, any fault at any step, from seeds. */
 class RandomUpdateRunsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.updates", 300);
     private static final int LATEST = 160;
 
     @Test
     void allNodesConvergeOnOneVersion() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             var chance = new SplittableRandom(seed);
             List<String> trace = new ArrayList<>();
             int nodes = 2 + chance.nextInt(4);

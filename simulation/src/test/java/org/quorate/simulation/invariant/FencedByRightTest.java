@@ -20,6 +20,7 @@ import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.world.WorldEvent;
 
 class FencedByRightTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
 
@@ -80,7 +81,8 @@ class FencedByRightTest {
 
     @Test
     void noSeedBreaksItButWithAgentsThatLie() {
-        assertThat(LongStream.range(0, 8).mapToObj(seed -> failure(seed, false)).flatMap(Optional::stream)).isEmpty();
+        assertThat(LongStream.range(0, 8).mapToObj(seed -> failure(FIRST_SEED + seed, false)).flatMap(Optional::stream))
+                .isEmpty();
         assertThat(LongStream.range(0, 8).mapToObj(seed -> failure(seed, true)).flatMap(Optional::stream))
                 .isNotEmpty().allMatch(what -> what.contains("has had power ever since"));
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("model")
 @Tag("nightly")
 class VotingModelTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Path MODEL = Path.of("..", "model").toAbsolutePath();
     private static final int RUNS = Integer.getInteger("quorate.runs", 40);
     /**
@@ -122,9 +123,9 @@ class VotingModelTest {
         """)
     void codeDecidesRandomRunsAsTheModelDoes(int nodes, String features) throws Exception {
         var agreed = new TreeMap<String, Integer>();
-        for (int seed = 1; seed <= RUNS; seed++) {
-            var run = run("spin", "-T", "-n" + seed, "-DRANDOM_RUN", "-DNODES=" + nodes, "-DSTEPS=12",
-                    "-DFEATURES=" + features, MODEL.resolve("voting.pml").toString());
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + RUNS; seed++) {
+            var run = run("spin", "-T", "-n" + seed % Integer.MAX_VALUE, "-DRANDOM_RUN", "-DNODES=" + nodes,
+                    "-DSTEPS=12", "-DFEATURES=" + features, MODEL.resolve("voting.pml").toString());
 
             assertThat(run).as("seed %d", seed).doesNotContain("assertion violated");
             var replay = new Replay(new ModelCluster(nodes, features), run);

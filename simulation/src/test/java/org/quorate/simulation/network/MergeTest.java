@@ -12,6 +12,7 @@ import org.quorate.simulation.world.World;
 
 /** However links were cut for a while, all members are in one view again after that: the network blocks nothing. */
 class MergeTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int MEMBERS = 4;
     private static final Duration TOKEN = Duration.ofSeconds(1);
     private static final Duration TROUBLE = Duration.ofSeconds(20);
@@ -65,7 +66,7 @@ class MergeTest {
 
     @Test
     void allMembersMeetAgain() {
-        for (long seed = 0; seed < 300; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 300; seed++) {
             var world = world(seed);
             world.time().runUntil(world.time().now().plus(TROUBLE).plus(LONGEST).plus(CALM));
             assertThat(views.get(1).members()).as("seed %d", seed).hasSize(MEMBERS);

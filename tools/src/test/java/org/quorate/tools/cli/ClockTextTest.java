@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClockTextTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final DateTimeFormatter CTIME = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US);
     private static final DateTimeFormatter NUMERIC = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.US);
 
@@ -20,7 +21,7 @@ class ClockTextTest {
     void agreesWithTheJdksFormatters(String zone) {
         var times = new ClockText(() -> TimeZone.getTimeZone(zone));
 
-        for (long second : new Random(1).longs(2000, 0, 1L << 32).toArray()) {
+        for (long second : new Random(FIRST_SEED + 1).longs(2000, 0, 1L << 32).toArray()) {
             var time = Instant.ofEpochSecond(second).atZone(ZoneId.of(zone));
             assertThat(times.ctime(second)).isEqualTo(CTIME.format(time));
             assertThat(times.numeric(second)).isEqualTo(NUMERIC.format(time));

@@ -22,12 +22,13 @@ import org.junit.jupiter.api.Test;
 
 /** Random and very large CIBs give a valid result that drops nothing silently; see {@link Imported#verified}. */
 class GeneratedCibsTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = Integer.getInteger("quorate.cibs", 200);
     private static final int LARGE = 2000;
 
     @Test
     void anyMixOfResourcesAndConstraintsConverts() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             CibText cib = new Generator(new Random(seed)).cib();
             try {
                 cib.imported();

@@ -22,6 +22,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.wire.Refused;
 
 class KeyPlanTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final int SEEDS = 2000;
 
     /** A state is written {@code a} for one key, {@code a+b} when b is accepted, {@code a>b} after the switch. */
@@ -52,7 +53,7 @@ class KeyPlanTest {
     @ParameterizedTest(name = "{0} commands at once")
     @ValueSource(ints = {1, 2})
     void noFaultSplitsTheMembersAndARerunFinishes(int commands) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             try {
                 run(new Random(seed), commands);
             } catch (AssertionError wrong) {

@@ -14,6 +14,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.wire.internal.Keepers;
 
 class VotingTextTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final List<String> NAMES = List.of("a", "节点一", "with space", "formed 1", " x ", "10.0.0.1");
     private static final String FORMAT_1 = """
             formed 1798000000007 2 -1 -438328574
@@ -39,7 +40,7 @@ class VotingTextTest {
 
     @Test
     void anyHistoryComesBackAsItWas() {
-        var random = new Random(1);
+        var random = new Random(FIRST_SEED + 1);
         for (int run = 0; run < 500; run++) {
             var history = new VotingHistory(records(random), records(random));
             assertThat(VotingText.parse(VotingText.write(history))).contains(history);
@@ -48,7 +49,7 @@ class VotingTextTest {
 
     @Test
     void changedTextIsRefusedOrReadAsWritten() {
-        var random = new Random(2);
+        var random = new Random(FIRST_SEED + 2);
         for (int run = 0; run < 2000; run++) {
             int at = random.nextInt(FORMAT_1.length());
             var text = new StringBuilder(FORMAT_1).replace(at, at + random.nextInt(3),

@@ -13,6 +13,7 @@ import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.TypedDecision;
 
 class DecisionHistoryTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final ServiceName A = ServiceName.parse("a");
     private static final ServiceName B = ServiceName.parse("b");
 
@@ -36,7 +37,7 @@ class DecisionHistoryTest {
 
     @Test
     void mergeIgnoresOrderAndDuplicates() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 300; seed++) {
             var random = new Random(seed);
             var all = new ArrayList<TypedDecision>();
             for (int i = random.nextInt(40); i >= 0; i--) {

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 
 class TriggerMatchingTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final CentralEvent.Node DOWN = new CentralEvent.Node(3, "n3", false);
     private static final CentralEvent.Node UP = new CentralEvent.Node(1, "n1", true);
     private static final CentralEvent.Service STARTED = new CentralEvent.Service(ServiceRecord.unwritten(
@@ -65,7 +66,7 @@ class TriggerMatchingTest {
 
     @Test
     void triggersRunByPriorityAndThenAsTheyStandAndTheBuiltInRulesLast() {
-        for (int seed = 0; seed < 200; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 200; seed++) {
             var chance = new Random(seed);
             var priorities = IntStream.range(0, 1 + chance.nextInt(12)).map(_ -> 1 + chance.nextInt(100)).boxed()
                     .toList();

@@ -14,12 +14,13 @@ import org.quorate.time.Chance;
 
 /** A list gives its reader exactly the services that were touched since it last looked. */
 class WatchlistTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final ServiceName WEB = ServiceName.parse("web");
 
     private final ServiceChanges changes = new ServiceChanges();
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 20);
+        return LongStream.rangeClosed(FIRST_SEED + 1, FIRST_SEED + 20);
     }
 
     @ParameterizedTest

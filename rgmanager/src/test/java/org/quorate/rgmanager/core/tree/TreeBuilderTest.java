@@ -14,6 +14,8 @@ import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 
 class TreeBuilderTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+
     private static Stream<String> names(TreeNode node) {
         return Stream.concat(Stream.of(node.resource().fullName()),
                 node.children().stream().flatMap(TreeBuilderTest::names));
@@ -191,7 +193,7 @@ class TreeBuilderTest {
     /** Whatever stands in the file: it is read to the end, and no resource is used more often than allowed. */
     @Test
     void anyFileCanBeRead() {
-        for (int seed = 0; seed < 500; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 500; seed++) {
             StringBuilder text = new StringBuilder();
             randomElements(new Random(seed), text, 0);
             ResourceConfiguration configuration = Agents.configuration(text.toString());

@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.Wait;
 import org.quorate.time.Moment;
 
 class TreeWalkTest {
+    private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Moment NOW = Moment.START;
 
     private static TreeWalk walk(ResourceConfiguration configuration, Operation operation, String service) {
@@ -154,7 +155,7 @@ class TreeWalkTest {
     /** Whatever a tree looks like and whatever agents answer, the promises of the operations hold. */
     @Test
     void stopsAllStartedResourcesChildrenFirst() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + 300; seed++) {
             Random random = new Random(seed);
             StringBuilder rm = new StringBuilder("<service name='web'>");
             children(random, rm, new int[1], 0);
