@@ -1,5 +1,5 @@
 #!/bin/bash
-# many services on three nodes: quorate (update, clustat, one more, idling, power cut), pacemaker (the same update)
+# many services on three nodes: quorate (update, clustat, check, one more, idling, power cut), pacemaker (the same update)
 #
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #
@@ -57,10 +57,12 @@ idle() {
     echo "  idling for $1 s"
 }
 
-clustat_time() {
+# median_time COMMAND...: in microseconds, of five runs on q1.
+median_time() {
     # shellcheck disable=SC2016
     site enter q1 bash -c 'for _ in 1 2 3 4 5; do
-        began=${EPOCHREALTIME/./}; clustat > /dev/null; echo $((${EPOCHREALTIME/./} - began)); done' | sort -n | sed -n 3p
+        began=${EPOCHREALTIME/./}; "$@" > /dev/null; echo $((${EPOCHREALTIME/./} - began)); done' bash "$@" |
+        sort -n | sed -n 3p
 }
 
 quorate() {
@@ -70,7 +72,8 @@ quorate() {
     echo "Quorate, $services services, s"
     costing update "from the update until all have started" 2 "$services"
     echo "  services on each node: $(loads | xargs)"
-    row "clustat, median of 5" "$(clustat_time) / 1000000"
+    row "clustat, median of 5" "$(median_time clustat) / 1000000"
+    row "quorate check, median of 5" "$(median_time quorate check -t 30) / 1000000"
     update "from an update until one more has started" 3 $((services + 1))
     costing idle "${SECONDS_IDLE:-30}"
     lost=$(site enter q1 clustat | grep -c ' q3 .*started')

@@ -7,13 +7,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -144,9 +145,12 @@ class HostileFilesTest {
         String text = OPEN + "<clusternodes>" + nodes + "</clusternodes><rm><failoverdomains><failoverdomain name='d'>"
                 + nodes.replace("clusternode", "failoverdomainnode").replace("'n", "'m")
                 + "</failoverdomain></failoverdomains><service/></rm></cluster>";
-        long start = System.nanoTime();
+        var threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
         ClusterValidation validation = ClusterValidation.of(ClusterFile.parse(text.getBytes(UTF_8)));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                .as("allocated bytes, which a search for a similar name among all pairs would multiply")
+                .isLessThan(1000L * text.length());
         assertThat(validation.accepted()).isFalse();
         assertThat(validation.problems()).filteredOn(Problem::isError).extracting(Problem::code)
                 .containsExactly("too-many-nodes", "parameter-missing");

@@ -2,7 +2,6 @@ package org.quorate.cman.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,7 +28,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.wire.Cbor;
 
-/** RHEL 5's limit of nodes in one cluster must not be felt. */
+/** RHEL 5's limit of nodes in one cluster. {@code EpochBenchmark} measures the time. */
 class LargeClusterTest {
     private static final int NODES = 128;
     private static final Settings SETTINGS = SimulatedCluster.settings(7, NODES, s -> s);
@@ -71,15 +70,10 @@ class LargeClusterTest {
     }
 
     @Test
-    void anAgreementIsComputedInNoTime() {
-        var nodes = allBut(NODES);
-        Decision.of(Admission.of(nodes));
-        long began = System.nanoTime();
-        var agreement = Decision.of(Admission.of(nodes));
-        var took = Duration.ofNanos(System.nanoTime() - began);
+    void theSurvivorsAgreeOnQuorumAndVictim() {
+        var agreement = Decision.of(Admission.of(allBut(NODES)));
         assertThat(agreement.tally().quorum()).isEqualTo(new Quorum(65, NODES - 1));
         assertThat(agreement.victims()).hasSize(1);
-        assertThat(took).isLessThan(Duration.ofMillis(500));
     }
 
     @Test

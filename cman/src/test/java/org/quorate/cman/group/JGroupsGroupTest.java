@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.state.MembershipEvent;
@@ -93,7 +94,11 @@ class JGroupsGroupTest {
         await().atMost(LIMIT).until(() -> one.view().orElseThrow().members().size() == 1);
     }
 
+    /** Only the time shows whether the pause has ended early, so this needs an idle machine. */
     @Test
+    @Tag("system")
+    @Tag("alone")
+    @Tag("nightly")
     void aLeaveEndsThePauseAfterAJoin() throws Exception {
         var one = join("one", Optional.of(OURS), () -> { }, 32);
         var two = join("two", Optional.of(OURS));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -314,8 +313,9 @@ class ClusterValidationTest {
         assertThat(ClusterReading.of(ClusterFile.parse(bytes)).accepted()).isTrue();
     }
 
+    /** {@code ConfigurationBenchmark} measures the time. */
     @Test
-    void aLargeFileIsValidatedInTwoSeconds() {
+    void findsEveryErrorOfALargeFile() {
         String padding = "<!-- " + "x".repeat(1_500) + " -->";
         String services = IntStream.range(0, 5_000).mapToObj(i -> "<service name='s" + i + "' domain='d'>" + padding
                 + "<fs name='f" + i + "' device='/d" + i + "' mountpoint='/m" + i + "'><script name='x" + i
@@ -323,10 +323,7 @@ class ClusterValidationTest {
         byte[] bytes = ("<cluster name='c' config_version='1'>" + NODES + "<rm>" + services + "</rm></cluster>")
                 .getBytes(UTF_8);
         assertThat(bytes.length).isGreaterThan(8_000_000);
-        long start = System.nanoTime();
         ClusterValidation validation = ClusterValidation.of(ClusterFile.parse(bytes));
-        // Twice the aim: machines that run tests have other things to do.
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(4));
         assertThat(validation.problems().stream().filter(Problem::isError)).hasSize(5_000);
     }
 

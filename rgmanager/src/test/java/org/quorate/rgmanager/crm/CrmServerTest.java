@@ -8,8 +8,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -121,19 +119,15 @@ class CrmServerTest {
         await().until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
     }
 
-    /** The lower quartile is the client's own cost, even while other tests load the machine. */
+    /** Agents call the client many times in each check, and each program that it starts adds to that time. */
     @Test
-    void answersWithin20Milliseconds() throws Exception {
-        var times = new ArrayList<Duration>();
-        for (int i = 0; i < 100; i++) {
-            long start = System.nanoTime();
-            assertThat(result(agent("exec crm_master -v " + i))).isEqualTo("=0");
-            times.add(Duration.ofNanos(System.nanoTime() - start));
-        }
-        times.sort(null);
-
-        System.out.println("crm_master: lower quartile " + times.get(25) + ", median " + times.get(50));
-        assertThat(times.get(25)).isLessThan(Duration.ofMillis(20));
+    void aCallStartsOnlyOneProgram() throws Exception {
+        assertThat(result(agent("""
+                cd "$HA_SBIN_DIR"
+                printf '#!/bin/sh\\necho mkfifo\\nexec %s "$@"' "$(command -v mkfifo)" > mkfifo
+                chmod +x mkfifo
+                PATH=$PWD crm_master -v 7"""))).isEqualTo("mkfifo\n=0");
+        assertThat(cluster.changes).containsExactly("n1/master-pg reboot 7");
     }
 
     private Process agent(String script) throws IOException {

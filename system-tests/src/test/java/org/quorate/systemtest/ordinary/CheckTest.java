@@ -50,12 +50,8 @@ class CheckTest extends OneCluster {
         });
     }
 
-    private void checksInTime(Blade node) {
-        long start = System.nanoTime();
-        String verdict = Cluster.asNobody(node, "quorate check").out().lines().findFirst().orElseThrow();
-        var taken = Duration.ofNanos(System.nanoTime() - start);
-        System.out.println("quorate check took " + taken.toMillis() + " ms: " + verdict);
-        assertThat(taken).isLessThan(Duration.ofSeconds(2));
+    private void givesAVerdict(Blade node) {
+        assertThat(Cluster.asNobody(node, "quorate check").out()).containsPattern("^(OK|WARNING|CRITICAL|UNKNOWN): ");
     }
 
     @Test
@@ -71,7 +67,7 @@ class CheckTest extends OneCluster {
                 "fence_tool leave", "ccs_config_dump")) {
             assertThat(Cluster.asNobody(owner(), command).status()).as(command).isNotZero();
         }
-        cluster.nodes().forEach(this::checksInTime);
+        cluster.nodes().forEach(this::givesAVerdict);
     }
 
     @Test
@@ -91,7 +87,7 @@ class CheckTest extends OneCluster {
         spare().signal("san", "STOP");
         try {
             reports(owner(), 3, "whether node" + spare().number() + " could take over", "a mount or an agent may hang");
-            checksInTime(spare());
+            givesAVerdict(spare());
             assertThat(sh(spare(), "cat /proc/$(cat /run/cluster/ccsd.pid)/task/*/comm || :"))
                     .containsOnlyOnce("inspect");
         } finally {

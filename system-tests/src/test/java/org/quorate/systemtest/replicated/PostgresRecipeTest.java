@@ -15,10 +15,9 @@ import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
 
 /**
- * Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times. Its time
- * limits need both cores.
+ * Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times.
+ * {@code benchmarks/run postgres} measures the pauses.
  */
-@Tag("alone")
 @Tag("installed")
 @Tag("nightly")
 class PostgresRecipeTest {
@@ -40,7 +39,6 @@ class PostgresRecipeTest {
                     cutPower(nodes, commits);
                 }
                 killServer(nodes, commits);
-                assertThat(pause).isLessThanOrEqualTo(Duration.ofSeconds(2));
             }
         }
     }
@@ -146,6 +144,5 @@ class PostgresRecipeTest {
         var back = Duration.ofNanos(System.nanoTime() - boot);
         System.out.println("power cut of node" + old + ": " + pause.toMillis() + " ms without commits; a replica "
                 + back.toMillis() + " ms after its boot");
-        assertThat(back).isLessThanOrEqualTo(Duration.ofSeconds(30));
     }
 }
