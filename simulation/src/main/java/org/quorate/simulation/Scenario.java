@@ -257,7 +257,8 @@ public final class Scenario {
         var locks = new LockOutlastsResources(ServiceLocks::resourceOf);
         return simulation.with(site -> cuts.watch(site.world(),
                         epoch -> Cmand.storedVotes(site.world(), simulation.config(), epoch)))
-                .with(site -> one.sharing(site::isShared)).with(site -> quorum.watch(site.world()))
+                .with(site -> one.sharing(site::isShared))
+                .with(site -> quorum.watch(site.world(), simulation.config().totem().token()))
                 .with(site -> locks.reservations(
                         (node, service) -> Rgmanager.isReservedEverywhere(site, node, service)))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),

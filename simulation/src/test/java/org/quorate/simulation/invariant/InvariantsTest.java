@@ -11,6 +11,8 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
@@ -149,14 +151,42 @@ class InvariantsTest {
         assertThat(judge(withFrozenNodeOne(), withDisk, installed(2, epoch(6, 1, 2)))).isPresent();
     }
 
-    private static OneQuorum withFrozenNodeOne() {
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # resumes after, s | gives up | judged after, s | broken | because
+        0                  | false    | 20              | false  | it has twice the token timeout
+        0                  | false    | 21              | true   | that time is over
+        60                 | false    | 79              | false  | the time counts from when it resumes
+        60                 | false    | 81              | true   | it has resumed and stays quorate
+        0                  | true     | 99              | false  | it has given up its quorum
+        """)
+    void theExcuseOfAFrozenDiskMasterEnds(int resumes, boolean givesUp, int judged, boolean broken, String because) {
         var world = new World(1, _ -> { });
+        var rule = withFrozenNodeOne(world);
+        var withDisk = new Epoch(5, epoch(5, 3, 1).members(), true, 3, 3, List.of(), List.of(), List.of());
+        assertThat(judge(rule, installed(1, withDisk), installed(2, losing(victim(1), epoch(6, 1, 2))))).isEmpty();
+
+        world.time().runUntil(Moment.START.plus(Duration.ofSeconds(resumes)));
+        world.machine(ONE).process("cmand").orElseThrow().resume();
+        if (givesUp) {
+            assertThat(rule.judge(installed(1, epoch(7, 3, 1)))).isEmpty();
+        }
+        world.time().runUntil(Moment.START.plus(Duration.ofSeconds(judged)));
+
+        assertThat(rule.judge(new WorldEvent.CmandEnded(ONE)).isPresent()).as(because).isEqualTo(broken);
+    }
+
+    private static OneQuorum withFrozenNodeOne() {
+        return withFrozenNodeOne(new World(1, _ -> { }));
+    }
+
+    private static OneQuorum withFrozenNodeOne(World world) {
         var machine = world.add(ONE, new NodeName("node1"));
         world.add(TWO, new NodeName("node2"));
         machine.powerOn();
         machine.start("cmand").pause();
         var rule = new OneQuorum();
-        rule.watch(world);
+        rule.watch(world, Duration.ofSeconds(10));
         return rule;
     }
 
