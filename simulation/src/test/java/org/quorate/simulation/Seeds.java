@@ -19,12 +19,12 @@ record Seeds(String name, int usualCount, LongFunction<Simulation> scenario) {
         check(0, Math.ceilDiv(count(), 20));
     }
 
-    void checkUpToAFifth() {
-        check(Math.ceilDiv(count(), 20), Math.ceilDiv(count(), 5));
+    void checkUpToATenth() {
+        check(Math.ceilDiv(count(), 20), Math.ceilDiv(count(), 10));
     }
 
     void checkRest() {
-        check(Math.ceilDiv(count(), 5), count());
+        check(Math.ceilDiv(count(), 10), count());
     }
 
     @Override

@@ -47,7 +47,7 @@ class SeedsTest {
     @ParameterizedTest(name = "{0}")
     @FieldSource("SCENARIOS")
     void furtherSeedsBreakNoInvariant(Seeds seeds) {
-        seeds.checkUpToAFifth();
+        seeds.checkUpToATenth();
     }
 
     @Tag("system")

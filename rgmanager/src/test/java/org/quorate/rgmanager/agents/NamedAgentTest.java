@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agent {@code named} with the server that Debian packages. */
+@Tag("nightly")
 class NamedAgentTest extends ServerAgentFixture {
     /** It would have to ask others for what it does not know, and nobody is there who would answer. */
     @Test

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agent {@code openldap} with the server that Debian packages. */
+@Tag("nightly")
 class OpenldapAgentTest extends ServerAgentFixture {
     @Test
     void slapdIsNotBlamedForTheSilenceOfANameServer() throws IOException {

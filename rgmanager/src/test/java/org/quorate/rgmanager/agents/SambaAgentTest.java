@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agent {@code samba} with the servers that Debian packages. */
+@Tag("nightly")
 class SambaAgentTest extends ServerAgentFixture {
     @Test
     void sambaRunsBothItsServers() throws IOException {

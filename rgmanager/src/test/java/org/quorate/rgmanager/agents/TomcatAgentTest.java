@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agent {@code tomcat-6} with the server that Debian packages. */
+@Tag("nightly")
 class TomcatAgentTest extends ServerAgentFixture {
     @Test
     void tomcatGetsAConnectorForEachAddress() throws IOException {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("system")
 @Tag("model")
-@Tag("nightly")
 class VotingModelTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Path MODEL = Path.of("..", "model").toAbsolutePath();
@@ -89,12 +89,14 @@ class VotingModelTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("correct")
+    @Tag("nightly")
     void rulesHold(Configuration configuration) throws Exception {
         assertThat(check(configuration.name())).containsPattern("(?m)^" + configuration + " .*  holds$");
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("shortCuts")
+    @Tag("nightly")
     void shortCutBreaksTheModelButNotTheCode(Configuration shortCut) throws Exception {
         var output = check(shortCut.name());
         assertThat(output).containsPattern("(?m)^" + shortCut + " .*  breaks " + shortCut.result() + "$");
@@ -112,15 +114,21 @@ class VotingModelTest {
         }
     }
 
+    @Test
+    @Tag("seeds")
+    void codeDecidesRandomRunsOfThreeNodesAsTheModelDoes() throws Exception {
+        codeDecidesRandomRunsAsTheModelDoes(3, "COMMANDS+DOUBLE_VOTES+LOST_FILES+CONF_STARTS+LOCKS+WATCHDOG");
+    }
+
     @ParameterizedTest(name = "{0} nodes, {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        3 | COMMANDS+DOUBLE_VOTES+LOST_FILES+CONF_STARTS+LOCKS+WATCHDOG
         3 | WITNESS+LOST_FILES+CONF_STARTS+OVERRIDES+LOCKS+WATCHDOG
         5 | COMMANDS+LOST_FILES+CONF_STARTS+OVERRIDES+LOCKS+WATCHDOG
         3 | WATCHDOG_ONLY+COMMANDS+LOCKS
         2 | WATCHDOG_ONLY+WITNESS+LOCKS
         4 | WATCHDOG_ONLY+WAIT_FOR_ALL+OVERRIDES+COMMANDS+LOST_FILES+LOCKS
         """)
+    @Tag("nightly")
     void codeDecidesRandomRunsAsTheModelDoes(int nodes, String features) throws Exception {
         var agreed = new TreeMap<String, Integer>();
         for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + RUNS; seed++) {

@@ -43,6 +43,7 @@ class BrowserTest {
     }
 
     @Test
+    @Tag("nightly")
     void startPageBuildsTheAmhaFileInChinese() throws Exception {
         buildsTheAmhaFile("start.mjs");
     }
@@ -153,7 +154,6 @@ class BrowserTest {
     }
 
     @Test
-    @Tag("nightly")
     void consoleLeadsToAFirstServiceAndWarnsOfItsFencing() throws Exception {
         try (var machines = Machines.boot(folder, 2)) {
             for (var machine : machines.all()) {

@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Packages;
 /** Each package format on a fresh Debian machine. {@link GettingStartedTest} runs a cluster from the .deb files. */
 @Tag("installed")
 @Tag("packages")
+@Tag("nightly")
 class PackagesTest {
     private static final String PRIVATE_JAVA = "/usr/lib/quorate/runtime\n";
     private static final String SYSTEM_JAVA = "/usr/lib/jvm/runtime\n";
@@ -75,7 +76,6 @@ class PackagesTest {
     }
 
     @Test
-    @Tag("nightly")
     void rpmsInstallUpgradeUnderARunningNodeAndErase() throws Exception {
         // As on RHEL. A package without files stands for RHEL's packages.
         sh("mkdir /etc/rc.d; mv /etc/init.d /etc/rc.d; ln -s rc.d/init.d /etc");

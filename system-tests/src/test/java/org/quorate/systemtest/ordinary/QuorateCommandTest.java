@@ -14,7 +14,6 @@ import org.quorate.systemtest.kit.Violations;
 
 /** The refusals, exit codes and mistakes of {@code quorate}, on three nodes. Administration has its ordinary use. */
 @Tag("installed")
-@Tag("nightly")
 class QuorateCommandTest extends OneCluster {
     private static final String ADD_FOLLOWER = "quorate service add app depend=service:shop script file=/etc/app";
 
@@ -62,6 +61,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void aStopOutlastsAPowerCutOfAllNodes() {
         exits(0, "quorate service stop shop");
         cluster.nodes().forEach(Blade::powerOff);
@@ -88,6 +88,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void anEditThatIsNotAppliedIsKept() {
         assertThat(exits(2, "EDITOR='sed -i s/nodeid=/nodeid/' quorate config edit"))
                 .containsPattern("/tmp/cluster-\\d+.conf:\\d+").contains("Your edit is in /tmp/cluster-");
@@ -100,6 +101,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void anUnappliedChangeOfTheLocalFileIsNotOverwritten() {
         sh(first(), "echo '<!-- soon -->' >> /etc/cluster/cluster.conf");
 
@@ -108,6 +110,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void aFencedNodesServiceRunsElsewhereWhenTheCommandReturns() {
         exits(0, "quorate service move shop node2");
 
@@ -117,6 +120,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void watchShowsEachChangeOnceAndEndsWithItsReader() {
         exits(0, "quorate service move shop node2");
         var watch = CompletableFuture.supplyAsync(() -> exits(0, "quorate status --watch | tee /run/watched"
@@ -135,6 +139,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void pausesAndTheirEndsArePredicted() {
         exits(0, "quorate service move shop node1");
         assertThat(exits(0, "quorate service pause shop job")).contains("script:job of service:shop is no longer");
@@ -155,6 +160,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void namesAreCompletedAndCorrected() {
         assertThat(exits(2, "quorate service move shpo")).hasLineCount(1).contains("did you mean \"shop\"?");
         assertThat(exits(2, "quorate node drain nod2 --json 2> /dev/null")).contains("\"failed\"", "node2");

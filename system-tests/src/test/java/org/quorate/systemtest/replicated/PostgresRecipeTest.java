@@ -19,7 +19,6 @@ import org.quorate.systemtest.kit.Page;
  * {@code benchmarks/run postgres} measures the pauses.
  */
 @Tag("installed")
-@Tag("nightly")
 class PostgresRecipeTest {
     @Test
     void switchesOverAndFailsOverWithoutLosingACommit(@TempDir Path folder) throws IOException {
@@ -44,6 +43,7 @@ class PostgresRecipeTest {
     }
 
     @Test
+    @Tag("nightly")
     void staleReplicasWaitForThePrimaryThatCommittedAlone(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-stale")) {
@@ -67,6 +67,7 @@ class PostgresRecipeTest {
     }
 
     @Test
+    @Tag("nightly")
     void losesNoCommitWhenReplicasOrAllNodesGoTogether(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-together")) {
@@ -89,6 +90,7 @@ class PostgresRecipeTest {
     }
 
     @Test
+    @Tag("nightly")
     void handsOffKeepsTheServersRunningAndTheirRoles(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-hands-off")) {

@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
 
 /** Daemons and commands of an installed tree start, whatever a power cut has left of their copy and their caches. */
 @Tag("installed")
+@Tag("nightly")
 class PowerCutTest {
     private static final String CCSD = "ccsd " + Version.NUMBER;
     private static final String PRELUDE = """

@@ -11,6 +11,7 @@ import org.quorate.systemtest.kit.Machines;
 
 /** renew-caches on an installed machine, with a few lines of shell in place of the training run. */
 @Tag("installed")
+@Tag("nightly")
 class RenewCachesTest {
     private static final String TRAINING = """
             mkdir /var/training; cd /var/training

@@ -118,6 +118,7 @@ class WatchdogTest {
 
     @Test
     @Order(1)
+    @Tag("nightly")
     void softwareResetsANodeThatIsCutOffWhenItsDeviceDoesNot() {
         failsOverWithABrokenDevice(_ -> { });
     }

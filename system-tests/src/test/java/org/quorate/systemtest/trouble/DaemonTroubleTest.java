@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
 
 /** Daemons that are started twice, told to end, killed, and started again. */
 @Tag("installed")
+@Tag("nightly")
 class DaemonTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
