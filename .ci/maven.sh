@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# How the parts of both tiers build and test. Sourced after parts.sh.
+# How the parts of both tiers build and test. Sourced after parts.sh and selection.sh.
 
 # Paths that some parts do not read.
 UNUSED_BY_TESTS='.github benchmarks/src'
@@ -10,20 +10,10 @@ UNUSED_BY_NODES="$UNUSED_BY_TESTS simulation/src model $(printf '%s/src/test ' \
 UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src packaging/src \
     system-tests/src"
 
-# The end of a tag expression that leaves out the tests of the parts that are declared so far.
-not_taken=
-# By part: its own tag, and the JUnit tag expression that selects its tests.
-declare -A tag_of=() tests_of=()
-
-# tagged PART TAG: gives a part the tests of this tier that have the tag, less those of the parts before it.
-tagged() {
-    tag_of[$1]=$2
-    tests_of[$1]="$tier_tags & $2$not_taken"
-    not_taken+=" & !$2"
-}
-
 # Under nohup and in the background signals are ignored, and the tests that send them would be skipped.
-maven() { ${priority:-} env --default-signal=HUP,INT,QUIT mvn -B -ntp "$@" "${options[@]}"; }
+with_signals() { ${priority:-} env --default-signal=HUP,INT,QUIT "$@"; }
+
+maven() { with_signals mvn -B -ntp "$@" "${options[@]}"; }
 
 # lowest COMMAND...: with the processor time that is left. Linux shares that out by sessions before priorities.
 lowest() {
@@ -40,31 +30,44 @@ verdict() {
     "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp system-tests/target/test-classes org.quorate.systemtest.ci.Verdict "$@"
 }
 
-# reported NAME MAVEN-ARGUMENT...: runs tests whose reports get this name. The verdict judges the failures.
-reported() { maven "${@:2}" -Dmaven.test.failure.ignore=true -Dsurefire.reportNameSuffix="$1"; }
+# reported COMMAND...: runs Maven's tests, whose reports get the name of the part. The verdict judges the failures.
+reported() { "$@" -Dmaven.test.failure.ignore=true -Dsurefire.reportNameSuffix="$report"; }
 
 # judge PART COMMAND...: runs tests, and fails if the command or the verdict on their reports does.
 judge() {
     local status=0 report=$tier.$1
     rm -f ./*/target/surefire-reports/*-"$report"[.-]*
+    : > "$output/$1.began"
     "${@:2}" || status=1
     verdict . "$report" || status=1
+    [ $status -eq 0 ] || keep_logs "$1"
     return $status
+}
+
+# keep_logs PART: copies what the tests have written since the part began, because the next run overwrites it. Root
+# file systems and disk images stay behind. Parts beside this one may remove a file meanwhile, which is no failure.
+keep_logs() {
+    local kept
+    mkdir -p target/ci/failures
+    kept=$(mktemp -d "target/ci/failures/$tier-$1-$(date +%Y%m%dT%H%M%S)-XXX")
+    find "$output/$1.log" ./*/target/surefire-reports ./system-tests/target \
+        -type d \( -name '*-root' -o -name '*-root.new' -o -name 'vm-image*' -o -name control-groups \) -prune -o \
+        -type f -size -100M -newer "$output/$1.began" -exec cp -p --parents -t "$kept" {} + 2> /dev/null || :
+    echo "$tier: the logs of this failure are kept in $kept"
 }
 
 # surefire PART CLASS-LIST [OPTION...]: runs the part's tests among the classes. Surefire deletes its tempDir when a
 # module is done, so parts that run side by side need their own.
 surefire() {
-    reported "$report" compile surefire:test -Pafter-test -Dgroups="${tests_of[$1]}" -Dsurefire.includesFile="$PWD/$2" \
-        -DtempDir="surefire-$tier-$1" -Dsurefire.runOrder=alphabetical "${@:3}"
+    reported maven compile surefire:test -Pafter-test -Dgroups="${tests_of[$1]}" -Dsurefire.includesFile="$PWD/$2" \
+        -DtempDir="surefire-$tier-$1" -Dsurefire.runOrder=alphabetical ${fresh_seeds:+"$fresh_seeds"} "${@:3}"
 }
 
-# first_run PART [OPTION...]: searches only the modules that use the part's tag, since each search starts a JVM.
+# first_run PART [OPTION...]
 first_run() {
-    local module
-    for module in $(git grep -l --untracked -F "@Tag(\"${tag_of[$1]}\")" -- '*.java' | cut -d / -f 1 | uniq); do
-        find "$module/src/test/java" -name '*Test.java' -printf '%P\n'
-    done > "$output/$1.classes"
+    sources_of "$1" | sed 's,.*/src/test/java/,,' > "$output/$1.classes"
+    # Surefire would take an empty list for all classes.
+    [ -s "$output/$1.classes" ] || { echo "$tier: $1 has no tests"; return 1; }
     surefire "$1" "$output/$1.classes" "${@:2}"
 }
 
@@ -72,7 +75,9 @@ first_run() {
 with_rerun() {
     first_run "$@" || return
     verdict . "$report" --failed-classes > "$output/$1.again" || return
-    [ ! -s "$output/$1.again" ] || report=$report.again surefire "$1" "$output/$1.again" "${@:2}"
+    [ -s "$output/$1.again" ] || return 0
+    keep_logs "$1"
+    report=$report.again surefire "$1" "$output/$1.again" "${@:2}"
 }
 
 # tests PART [OPTION...]

@@ -26,6 +26,11 @@ part_on_request() {
 # is_in WORD [WORD...]
 is_in() { [[ " ${*:2} " == *" $1 "* ]]; }
 
+refuse() {
+    echo "$tier: $1" >&2
+    exit 2
+}
+
 # input_files PART: the files that git tracks or would track, each followed by a zero byte.
 input_files() {
     local paths
@@ -43,20 +48,38 @@ checksum() {
 
 # choose_parts ARGUMENT...: sets chosen and options from the command line. Exits if there is nothing to run.
 choose_parts() {
-    local word name named=() changed=no
-    for word; do
+    local word name named=() changed=no list=no affected since=
+    while [ $# -gt 0 ]; do
+        word=$1
+        shift
         case $word in
-            -h | --help) exec sed -n '1d; /^#/!q; s/^# \?//p' ".ci/$tier" ;;
-            --list) exec printf '%s\n' "${usual[@]}" ;;
+            -h | --help) exec sed -n '1d; /^# shellcheck/q; /^#/!q; s/^# \?//p' ".ci/$tier" ;;
+            --list) list=yes ;;
+            --tests) list=tests ;;
+            --release) named+=("${parts[@]}") ;;
+            --since)
+                declare -F affected_parts > /dev/null || refuse "only .ci/nightly has --since; use --changed"
+                since=$(git rev-parse -q --verify --end-of-options "${1:-}^{commit}") ||
+                    refuse "'${1:-}' after --since is no commit; name one, such as main"
+                shift ;;
+            --since=*) set -- --since "${word#*=}" "$@" ;;
             --changed) changed=yes ;;
             -*) options+=("$word") ;;
             *)
-                is_in "$word" "${parts[@]}" ||
-                    { echo "$tier: there is no part '$word'; choose from: ${parts[*]}" >&2; exit 2; }
+                is_in "$word" "${parts[@]}" || refuse "there is no part '$word'; choose from: ${parts[*]}"
                 named+=("$word") ;;
         esac
     done
     [ ${#named[@]} -gt 0 ] || named=("${usual[@]}")
+    if [ -n "$since" ]; then
+        affected=$(affected_parts "$since")
+        mapfile -t named < <(printf '%s\n' "${named[@]}" | grep -xF "$affected")
+        [ ${#named[@]} -gt 0 ] || { echo "$tier: the changes affect no part" >&2; exit 0; }
+    fi
+    case $list in
+        yes) exec printf '%s\n' "${named[@]}" ;;
+        tests) print_tests "${named[@]}"; exit ;;
+    esac
     for name in "${parts[@]}"; do
         is_in "$name" "${named[@]}" || continue
         inputs[$name]=$(checksum "$name")
@@ -94,6 +117,14 @@ any_chosen() {
     return 1
 }
 
+# only_chosen PART...: no other part is chosen.
+only_chosen() {
+    local name
+    for name in "${chosen[@]}"; do
+        is_in "$name" "$@" || return 1
+    done
+}
+
 # timed NAME COMMAND...: runs a command, keeps its output, and notes its time and result. Sets status.
 timed() {
     local start=$SECONDS result=passed
@@ -104,7 +135,7 @@ timed() {
     status=${PIPESTATUS[0]}
     set -e
     [ $status -eq 0 ] || result="FAILED, see $output/$1.log"
-    printf '%-10s %5d s  %s\n' "$1" $((SECONDS - start)) "$result" >> "$output/summary"
+    printf '%-14s %5d s  %s\n' "$1" $((SECONDS - start)) "$result" >> "$output/summary"
 }
 
 # needed NAME COMMAND...: a step that the parts after it cannot do without.

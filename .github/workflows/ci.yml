@@ -7,6 +7,11 @@ on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+    inputs:
+      release:
+        description: Also run the parts for a release, except the virtual machines
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -30,7 +35,20 @@ jobs:
       fail-fast: false
       matrix:
         tier: [nightly]
-        part: [seeds, model, table, tour, alone, storm, rebuild, packages, nodes, agents]
+        part: [seeds, reseeded, model, table-two, table-disk, table-three, table-arbiter, table-watchdog, tour, verdict,
+               alone, storm, role, packages, postgres, replicated, qdisk, trio, operation, trouble, nodes, agents]
+    uses: ./.github/workflows/part.yml
+    with:
+      tier: ${{ matrix.tier }}
+      part: ${{ matrix.part }}
+
+  release:
+    if: inputs.release
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [nightly]
+        part: [rebuild, arm64, upgrades]
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}

@@ -21,6 +21,10 @@ jobs:
     container:
       image: debian:12
       options: --privileged --init --volume /dev:/dev
+    env:
+      TIER: ${{ inputs.tier }}
+      PART: ${{ inputs.part }}
+    # .ci/in-debian runs these steps too. It needs each to begin with "run" or "uses", and each command on one line.
     steps:
       - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates curl git maven
       - uses: actions/checkout@v4
@@ -34,11 +38,17 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      # For the newest PostgreSQL.
+      - uses: mamba-org/setup-micromamba@v2
+        if: inputs.tier == 'nightly'
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       # The tests' nodes look for Java there.
       - run: cp -a "$JAVA_HOME" /usr/lib/jvm/temurin-25 && echo JAVA_HOME=/usr/lib/jvm/temurin-25 >> "$GITHUB_ENV"
       - run: git config --global --add safe.directory '*'
       # Coverage is a report and no check, so .ci/run does not spend time on it.
-      - run: .ci/${{ inputs.tier }} ${{ inputs.part }} ${{ inputs.part == 'quick' && '-Pcoverage' || '' }}
+      - run: if [ "$PART" = quick ]; then set -- -Pcoverage; fi; ".ci/$TIER" "$PART" "$@"
       - uses: actions/upload-artifact@v4
         if: always()
         with:

@@ -1,5 +1,5 @@
 #!/bin/bash
-# many services on three nodes: quorate (update, clustat, check, one more, idling, power cut), pacemaker (the same update)
+# many services on three nodes: quorate (update, clustat, check, one more, idling, power cut), pacemaker (update)
 #
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #

@@ -120,7 +120,7 @@ class PartsTest {
     void eachPartIsAJobOfTheWorkflow(String tier) throws IOException {
         var parts = Output.of(Duration.ofSeconds(30), List.of(Build.HOME + "/.ci/" + tier, "--list")).text().lines();
 
-        assertThat(Files.readString(Build.HOME.resolve(".github/workflows/ci.yml")))
+        assertThat(Files.readString(Build.HOME.resolve(".github/workflows/ci.yml")).replaceAll(",\\n +", ", "))
                 .contains("tier: [" + tier + "]\n        part: [" + String.join(", ", parts.toList()) + "]\n");
     }
 

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param violations the findings of the test kit's {@code Violations}
  */
 public record Verdict(List<TestResult> results, List<String> expectedSkips, List<String> violations) {
+    /** The kernel gives its first PID namespace a fixed number. */
+    private static final Path HOSTS_NAMESPACE = Path.of("pid:[4026531836]");
+
     /**
      * {@code Verdict SOURCE-TREE REPORT-NAME} judges the reports of that name, and exits with 1 if they fail. With
      * {@code --failed-classes} after that, it prints the classes to run again, as Surefire's list of includes.
@@ -30,13 +33,21 @@ public record Verdict(List<TestResult> results, List<String> expectedSkips, List
     }
 
     static Verdict of(Path home, String reportName) throws IOException {
+        return of(home, reportName, !Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).equals(HOSTS_NAMESPACE));
+    }
+
+    static Verdict of(Path home, String reportName, boolean inContainer) throws IOException {
         var first = read(home, reportName);
         var again = read(home, reportName + ".again");
         var results = new ArrayList<TestResult>();
         first.forEach(result -> results.add(isFlake(result, first, again) ? result.asFlake() : result));
         again.stream().filter(result -> result.outcome() == TestResult.Outcome.FAILED && !results.contains(result))
                 .forEach(results::add);
-        var expectedSkips = Files.readAllLines(home.resolve(".ci/expected-skips")).stream().map(String::strip)
+        var skipLines = new ArrayList<>(Files.readAllLines(home.resolve(".ci/expected-skips")));
+        if (inContainer) {
+            skipLines.addAll(Files.readAllLines(home.resolve(".ci/expected-skips-in-containers")));
+        }
+        var expectedSkips = skipLines.stream().map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#")).map(line -> line.split("\\s")[0]).toList();
         Path violations = home.resolve("system-tests/target/violations");
         return new Verdict(results, expectedSkips,

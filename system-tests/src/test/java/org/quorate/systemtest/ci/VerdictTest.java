@@ -17,8 +17,17 @@ class VerdictTest {
     private Path home;
 
     @BeforeEach
-    void expectTwoSkips() throws IOException {
+    void expectSkips() throws IOException {
         write(".ci/expected-skips", "# a comment\n\nx.Data  needs data\nx.Net#six  needs IPv6\n");
+        write(".ci/expected-skips-in-containers", "x.Fs#resets  needs SysRq\n");
+    }
+
+    @Test
+    void someSkipsPassOnlyInAContainer() throws IOException {
+        report("rgmanager", "x.Fs", "resets", "<skipped/>");
+
+        assertThat(Verdict.of(home, "nodes", true).passed()).isTrue();
+        assertThat(Verdict.of(home, "nodes", false).passed()).isFalse();
     }
 
     @ParameterizedTest(name = "{0}#{1} {2}")

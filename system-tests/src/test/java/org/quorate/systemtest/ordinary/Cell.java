@@ -9,7 +9,7 @@ record Cell(Trouble trouble, Layout layout) {
     /**
      * The cells that a list with commas names, in the order of the table.
      *
-     * @param names each is a cell, a row, a column, {@code ci} or {@code all}
+     * @param names each is a cell, a row, a column or {@code all}
      */
     static List<Cell> select(String names) {
         List<Cell> table = Stream.of(Trouble.values())
@@ -24,13 +24,8 @@ record Cell(Trouble trouble, Layout layout) {
         return table.stream().filter(cell -> wanted.stream().anyMatch(cell::isNamedBy)).toList();
     }
 
-    /** CI has time only for as many columns as run at once. */
-    private boolean isInCi() {
-        return trouble.column() == layout && !layout.hasWatchdogs();
-    }
-
     private boolean isNamedBy(String name) {
-        return name.equals("all") || name.equals("ci") && isInCi()
+        return name.equals("all")
                 || Stream.of(this, trouble, layout).anyMatch(part -> part.toString().equalsIgnoreCase(name));
     }
 

@@ -14,9 +14,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -28,57 +25,77 @@ import org.quorate.systemtest.kit.Needs;
 /**
  * In each cell the service has one owner at all times and is back within the stated time without a person, and no
  * healthy node is fenced. The verdict is not "well" while the trouble lasts, and is again afterwards.
- * {@code -Dquorate.trouble} {@linkplain Cell#select selects} cells of the whole table.
+ * {@code -Dquorate.trouble} {@linkplain Cell#select selects} among the cells of a column.
  *
- * <p>The cells mostly wait, so some columns run side by side. The cells of a column share a cluster until one fails.
- * Times and logs are in {@code target/ordinary-trouble}.
+ * <p>The cells of a column share a cluster until one fails. Times and logs are in {@code target/ordinary-trouble}.
  */
 @Tag("installed")
 class OrdinaryTroubleTest {
     private static final Path OUTPUT = Path.of("target", "ordinary-trouble");
-    private static final Path TIMES = OUTPUT.resolve("times");
-    /** More overload two cores, so that a cell's time would measure the boots of the other clusters. */
-    private static final int CLUSTERS_AT_ONCE = 3;
+    private static final String CHOSEN = System.getProperty("quorate.trouble", "all");
 
     @TempDir
     private Path folder;
-    private final List<Executable> failures = new CopyOnWriteArrayList<>();
+    private final List<Executable> failures = new ArrayList<>();
 
     @Test
-    void serviceComesBackInOneColumnOfEachRow() throws Exception {
-        run(Cell.select("ci"));
+    void serviceComesBackInASampleWithAQuorumDisk() throws IOException {
+        run(Layout.DISK, "storage,script,power");
     }
 
-    /** Its clusters keep both cores busy for long, so that tests beside it miss their time limits. */
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table")
-    void serviceComesBackInTheWholeTable() throws Exception {
-        run(Cell.select(System.getProperty("quorate.trouble", "all")));
+    @Tag("table-two")
+    void serviceComesBackOnTwoNodes() throws IOException {
+        run(Layout.TWO, CHOSEN);
     }
 
-    private void run(List<Cell> cells) throws Exception {
+    @Test
+    @Tag("alone")
+    @Tag("nightly")
+    @Tag("table-disk")
+    void serviceComesBackWithAQuorumDisk() throws IOException {
+        run(Layout.DISK, CHOSEN);
+    }
+
+    @Test
+    @Tag("alone")
+    @Tag("nightly")
+    @Tag("table-three")
+    void serviceComesBackOnThreeNodes() throws IOException {
+        run(Layout.THREE, CHOSEN);
+    }
+
+    @Test
+    @Tag("alone")
+    @Tag("nightly")
+    @Tag("table-arbiter")
+    void serviceComesBackWithAnArbiter() throws IOException {
+        run(Layout.ARBITER, CHOSEN);
+    }
+
+    @Test
+    @Tag("alone")
+    @Tag("nightly")
+    @Tag("table-watchdog")
+    void serviceComesBackWithWatchdogs() throws IOException {
+        run(Layout.WATCHDOG, CHOSEN);
+    }
+
+    private void run(Layout column, String names) throws IOException {
+        var waiting = new ArrayDeque<>(Cell.select(names).stream().filter(cell -> cell.layout() == column).toList());
+        assertThat(waiting).as("the cells of '%s' in the column %s", names, column).isNotEmpty();
         Needs.tree();
         Needs.packagedFenceAgent();
         Needs.programs("bindfs", "arping", "nft");
         BladeWatchdog.require();
         Needs.namespaces(false);
         Files.createDirectories(OUTPUT);
-        Files.writeString(TIMES, "");
+        Files.writeString(times(column), "");
 
-        var columns = new ArrayList<Callable<Void>>();
-        for (Layout layout : Layout.values()) {
-            var waiting = new ArrayDeque<>(cells.stream().filter(cell -> cell.layout() == layout).toList());
-            columns.add(() -> {
-                while (!waiting.isEmpty()) {
-                    runOnFreshCluster(waiting);
-                }
-                return null;
-            });
-        }
-        try (var threads = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
-            threads.invokeAll(columns).forEach(column -> failures.add(column::get));
+        while (!waiting.isEmpty()) {
+            runOnFreshCluster(waiting);
         }
         assertAll(failures);
     }
@@ -101,7 +118,7 @@ class OrdinaryTroubleTest {
                 failures.add(() -> {
                     throw failure;
                 });
-                log("FAILED " + failure.getMessage());
+                log(cell, "FAILED " + failure.getMessage());
                 cluster.report(logs(cell));
             }
         }
@@ -112,7 +129,7 @@ class OrdinaryTroubleTest {
         for (int index = 0; index < faults.size(); index++) {
             run(cell, faults.get(index), cluster, index == faults.size() - 1);
         }
-        log("passed " + cell);
+        log(cell, "passed " + cell);
     }
 
     private static void run(Cell cell, Fault fault, Cluster cluster, boolean last) throws IOException {
@@ -134,7 +151,7 @@ class OrdinaryTroubleTest {
         var boots = new HashMap<>(cluster.boots());
         boots.replaceAll((node, count) -> count - bootsBefore.get(node));
         boots.values().removeIf(count -> count == 0);
-        log(String.format(Locale.ROOT, "%-16s %-36s back after %5.1f s, %s -> %s, boots %s", cell, fault.title(),
+        log(cell, String.format(Locale.ROOT, "%-16s %-36s back after %5.1f s, %s -> %s, boots %s", cell, fault.title(),
                 back.toMillis() / 1000.0, owner, cluster.owner().orElseThrow(), boots));
         assertThat(cluster.service().twoOwners()).as("two owners").isEmpty();
         assertThat(fault.reboots().allow(boots, owner))
@@ -144,7 +161,7 @@ class OrdinaryTroubleTest {
         assertThat(back).as("%s: time until the service ran again", fault.title())
                 .isLessThanOrEqualTo(TimeLimits.read().of(fault));
         cluster.await(fault.title() + ": a verdict other than well", () -> !cluster.verdicts().seen().isEmpty());
-        log("    problems of " + cell + ": " + cluster.verdicts().seen());
+        log(cell, "    problems of " + cell + ": " + cluster.verdicts().seen());
         cluster.awaitWell();
     }
 
@@ -152,8 +169,12 @@ class OrdinaryTroubleTest {
         return OUTPUT.resolve(cell.toString().replace(':', '-'));
     }
 
-    private static void log(String line) throws IOException {
+    private static Path times(Layout column) {
+        return OUTPUT.resolve("times-" + column.name().toLowerCase(Locale.ROOT));
+    }
+
+    private static void log(Cell cell, String line) throws IOException {
         System.out.println(line);
-        Files.writeString(TIMES, line + "\n", StandardOpenOption.APPEND);
+        Files.writeString(times(cell.layout()), line + "\n", StandardOpenOption.APPEND);
     }
 }

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
 /** The table itself, without a cluster. */
 class TableTest {
     @Test
-    void ciRunsEachRowOnceThatHasNoWatchdogInItsColumn() {
-        assertThat(Cell.select("ci")).map(Cell::trouble)
-                .containsExactlyElementsOf(EnumSet.range(Trouble.LINKS, Trouble.POWER));
+    void leavesOutTheCellsWithoutAFault() {
         assertThat(Cell.select("all")).hasSize(72);
     }
 

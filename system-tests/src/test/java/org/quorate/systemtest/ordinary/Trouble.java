@@ -10,26 +10,26 @@ import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.ordinary.Fault.Reboots;
 
-/** A row of the table, with the column that stands for it. The columns' shares take about the same time. */
+/** A row of the table. */
 enum Trouble {
-    LINKS(Layout.THREE),
-    MULTICAST(Layout.TWO),
-    INTERFACE(Layout.TWO),
-    STORAGE(Layout.DISK),
-    KILLED(Layout.THREE),
-    HUNG(Layout.THREE),
-    CHECK(Layout.TWO),
-    SCRIPT(Layout.DISK),
-    POWER(Layout.DISK),
-    LINK(Layout.ARBITER),
-    VOTE(Layout.ARBITER),
-    CUT(Layout.ARBITER),
-    SILENT(Layout.ARBITER),
-    SLOW(Layout.WATCHDOG),
-    SHUTDOWN(Layout.WATCHDOG),
-    ROLLING(Layout.WATCHDOG),
+    LINKS,
+    MULTICAST,
+    INTERFACE,
+    STORAGE,
+    KILLED,
+    HUNG,
+    CHECK,
+    SCRIPT,
+    POWER,
+    LINK,
+    VOTE,
+    CUT,
+    SILENT,
+    SLOW,
+    SHUTDOWN,
+    ROLLING,
     /** It comes last, because it leaves a node with another state folder. */
-    VAR(Layout.WATCHDOG);
+    VAR;
 
     /** A switch's reboot: more than twice the token timeout. */
     static final Duration SWITCH_OUTAGE = Duration.ofSeconds(25);
@@ -40,16 +40,6 @@ enum Trouble {
     private static final Duration BETWEEN_BOOTS = Duration.ofSeconds(20);
     /** The daemons that peers expect to hear from while nothing else happens. */
     private static final Set<String> WATCHED_DAEMONS = Set.of("cmand", "dlmd", "rgmanager", "qdiskd");
-
-    private final Layout column;
-
-    Trouble(Layout column) {
-        this.column = column;
-    }
-
-    Layout column() {
-        return column;
-    }
 
     /** The faults of a cell, if its column has what they strike. The cluster recovers from each before the next. */
     List<Fault> faults(Layout layout) {

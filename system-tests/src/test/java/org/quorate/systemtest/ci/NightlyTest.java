@@ -1,0 +1,123 @@
+package org.quorate.systemtest.ci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Needs;
+
+/** The real scripts in a small repository, in which Maven, apt and the verdict are stand-ins. */
+class NightlyTest {
+    private static final String FUNCTIONS = """
+            cd "$1"
+            export PATH="$1/bin:$PATH" HOME="$1"
+            edit() { mkdir -p "$(dirname "$1")"; echo >> "$1"; }
+            add() {
+                file=system-tests/src/test/java/systemtest/$1.java; shift
+                edit $file; printf '@Tag("%s")\\n' "$@" > $file
+            }
+            """;
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void createRepository() {
+        Needs.programs("git", "bash", "ps");
+        sh("""
+                cp -R "$0/.ci" .
+                mkdir -p bin target system-tests/target
+                echo 'jdk=$PWD; prepare_nightly() { :; }; prepare_debian_machines() { :; }' > .ci/prepare.sh
+                echo 'echo "$*" >> target/calls' > bin/mvn
+                echo true | tee bin/java > bin/apt-get
+                chmod +x bin/*
+                echo target > .gitignore
+                edit ansible/tasks
+                add qdisk/DiskTest nightly installed
+                git init -q; git add .; git -c user.name=Test -c user.email=root@localhost commit -qm first
+                """).text();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # change                                    | --since runs
+        true                                        | ''
+        edit README.md                              | ''
+        edit 'arbiter/a b'                          | table-arbiter qdisk nodes
+        mkdir model; git mv ansible/tasks model     | reseeded model role
+        add qdisk/Fixture                           | qdisk
+        add new/NewTest nightly installed           | nodes
+        add trio/NewTest nightly installed alone    | alone
+        add trio/NewTest nightly installed release  | ''
+        """)
+    void sinceChoosesThePartsOfAChange(String change, String parts) {
+        assertThat(sh(change + "; .ci/nightly --since HEAD --list").text().replace('\n', ' ')).isEqualTo(parts);
+    }
+
+    @Test
+    void anUnknownFolderAffectsAllUsualParts() {
+        assertThat(sh("edit new/file; .ci/nightly --since=HEAD --list").text())
+                .isEqualTo(sh(".ci/nightly --list").text()).doesNotContain("upgrades", "rebuild", "arm64", "vm");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nightly --since", "nightly --since absent", "nightly --since --list", "run --since HEAD"})
+    void refusesAWrongSince(String command) {
+        Output run = sh(".ci/" + command);
+
+        assertThat(run.status()).isEqualTo(2);
+        assertThat(run.err()).hasLineCount(1).contains("--since");
+    }
+
+    @Test
+    void aReleaseRunsEveryPartOnceWithFreshSeeds() {
+        String printed = sh("""
+                tags=$(.ci/nightly --release --tests | cut -d : -f 2 | tr -d '&!' | xargs -n 1 | sort -u)
+                for package in $(ls "$0/system-tests/src/test/java/org/quorate/systemtest"); do
+                    add $package/AnyTest $tags
+                done
+                edit dlm/src/test/java/RandomTest.java; echo quorate.first > dlm/src/test/java/RandomTest.java
+                # At the lowest priority, a busy machine would keep this test waiting.
+                echo 'lowest() { "$@"; }' >> .ci/maven.sh
+                .ci/nightly --release""").text();
+        String seeds = printed.replaceFirst("(?s).*(-Dquorate.first=\\d+) repeats.*", "$1");
+
+        assertThat(sh("grep surefire:test target/calls").text().lines()).allMatch(call -> call.contains(seeds))
+                .map(call -> call.replaceFirst(".*Suffix=nightly.", ""))
+                .containsExactlyInAnyOrderElementsOf(sh(".ci/nightly --release --list").text().lines().toList());
+    }
+
+    @Test
+    void givenSeedsReplaceTheFreshOnes() {
+        assertThat(sh(".ci/nightly qdisk -Dquorate.first=7; grep surefire:test target/calls").text())
+                .containsOnlyOnce("quorate.first").endsWith("-Dquorate.first=7");
+    }
+
+    @Test
+    void theLogsOfAFailureOutlastItsRerunAndTheNextRun() {
+        sh("""
+                # The clock of a file system is too coarse for a test that takes no time.
+                echo 'echo "$*" > system-tests/target/am1.log; touch -d tomorrow system-tests/target/am1.log' > bin/mvn
+                echo 'case $* in *--failed-classes) echo DiskTest.java ;; *) exit 1 ;; esac' > bin/java
+                if .ci/nightly qdisk; then exit 1; fi
+                echo true > bin/java
+                .ci/nightly qdisk""").text();
+
+        assertThat(sh("sed 's/.*Suffix=//' target/ci/failures/*/system-tests/target/am1.log").text().lines())
+                .containsExactlyInAnyOrder("nightly.qdisk", "nightly.qdisk.again");
+    }
+
+    private Output sh(String script) {
+        return Output.of(Duration.ofMinutes(3),
+                List.of("sh", "-ec", FUNCTIONS + script, Build.HOME.toString(), home.toString()));
+    }
+}
