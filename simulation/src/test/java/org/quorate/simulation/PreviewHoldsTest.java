@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.ServiceChange;
@@ -30,6 +31,12 @@ class PreviewHoldsTest {
         return LongStream.range(first, first + Long.getLong("quorate.seeds", 25));
     }
 
+    @Test
+    void holdsForTheFirstSeeds() {
+        seeds().limit(3).forEach(this::namesEveryServiceThatIsInterrupted);
+    }
+
+    @Tag("nightly")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void namesEveryServiceThatIsInterrupted(long seed) {
