@@ -132,7 +132,8 @@ public final class ChangePreview {
         if (!cluster.scripts().isEmpty()) {
             remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
         }
-        return new RehearsedChanges(old, this::causesOf, failures, before, cluster);
+        return new RehearsedChanges(old, this::causesOf, failures, before,
+                state.sightings().toList(), cluster);
     }
 
     /** A service is compared by the definition that it, or one of its instances, runs by. */

@@ -358,7 +358,9 @@ final class Rehearsal {
                 scripts.add(name);
                 soon(node, new ServicesEvent.ScriptEnded(number, 0));
             }
-            case ServicesEffect.StoreAttributes(var copy) -> soon(node, new ServicesEvent.AttributesWritten(copy));
+            // A disk ends its writes in their order.
+            case ServicesEffect.StoreAttributes(var copy) ->
+                time.after(MESSAGE, () -> tell(node, new ServicesEvent.AttributesWritten(copy)));
             case ServicesEffect.RecordKeepers(_, var wanted) -> wantedKeepers = wanted;
             case ServicesEffect.WakeAt(_, ServicesEvent.CheckDue _),
                     ServicesEffect.WakeAt(_, ServicesEvent.WatchDue _) -> { /* routine checks would all pass */ }

@@ -27,6 +27,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.whatif.StandInAgents.Call;
 import org.quorate.whatif.Remark;
+import org.quorate.wire.internal.Sighting;
 
 /** The description of what one rehearsal did to each service: the calls of its agents, and where it ended. */
 final class RehearsedChanges {
@@ -43,9 +44,15 @@ final class RehearsedChanges {
     private final Map<ServiceName, List<Call>> calls;
     private final Map<ServiceName, List<Rehearsal.Transition>> transitions;
     private final Set<ServiceName> frozen;
+    /** The whole copies that ran outside the cluster's control at the beginning. */
+    private final List<Sighting> copies;
+    /** The services that their owners had ceased to run by then. */
+    private final List<ServiceName> vacated;
 
     RehearsedChanges(ServiceConfiguration old, Function<ServiceName, ChangeCauses> causes, KnownFailures failures,
-            SortedMap<ServiceName, Position> before, Rehearsal ended) {
+            SortedMap<ServiceName, Position> before, List<Sighting> sightings, Rehearsal ended) {
+        copies = sightings.stream().filter(seen -> seen.is(Sighting.Kind.WHOLE)).toList();
+        vacated = sightings.stream().filter(seen -> seen.is(Sighting.Kind.VACATED)).map(Sighting::service).toList();
         this.old = old;
         this.causes = causes;
         this.failures = failures;
@@ -83,6 +90,11 @@ final class RehearsedChanges {
                     frozen.contains(service) ? "it is frozen" : "it is not in the new configuration");
         } else if (was.runs() && !end.runs() || was.node() != 0 && end.node() == 0) {
             return change.apply(Kind.STOPPED, joined(edit(service), whyDown(service)));
+        } else if (copies.stream().anyMatch(seen -> seen.service().equals(service)
+                && owners.equals(List.of(now.nameOf(seen.node())))) && !was.owner().equals(end.owner())) {
+            // The old owner's stop interrupts something only if it still runs the service.
+            return new ServiceChange(service, Kind.RESTARTED, vacated.contains(service) ? 0 : was.node(),
+                    "it is adopted" + on(owners) + ", where it runs already", List.of());
         } else if (was.node() == 0) {
             return end.runs() ? change.apply(Kind.RESTARTED, "it starts" + on(owners)) : idle(service);
         } else if (stoppedWhole(service)) {

@@ -13,6 +13,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.whatif.Plan;
 
 /** Resources that somebody has started by hand. The world itself fails a start beside a copy on another node. */
 @ParameterizedClass(name = "central processing: {0}")
@@ -181,6 +183,21 @@ class WorkByHandTest {
 
         assertThat(owner()).as(cluster.story()).isEqualTo(3);
         assertThat(calls()).doesNotContain("[start] script:app", "[stop] script:app");
+    }
+
+    @Test
+    void thePreviewOfAResumeNamesTheAdoption() {
+        boot(service(APP) + "<service name='db' instances='all'><db name='pg'/><primary/></service>");
+        pause(true, true);
+        cluster.stopByHand(1, "a");
+        cluster.startByHand(3, "a", "script:app");
+        cluster.order(new ServiceOrder.Probe(List.of(), true));
+
+        var change = cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.HANDS_ON, "", "")), Map.of())
+                .services().getFirst();
+
+        assertThat(change.why()).isEqualTo("it is adopted on n3, where it runs already");
+        assertThat(change.interrupts()).isFalse();
     }
 
     @Test
