@@ -120,7 +120,7 @@
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
-        <version>4.12</version>
+        <version>4.18</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.packager</groupId>

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import com.github.difflib.algorithm.myers.MeyersDiffWithLinearSpace;
+import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.Patch;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -117,6 +117,6 @@ public record ConfigText(String text) {
     /** The usual algorithm pairs old and new lines better, but its memory can grow with the square of the size. */
     public static Patch<String> compare(List<String> before, List<String> after) {
         return before.size() + after.size() < 2000 ? DiffUtils.diff(before, after)
-                : DiffUtils.diff(before, after, new MeyersDiffWithLinearSpace<>());
+                : DiffUtils.diff(before, after, new MyersDiffWithLinearSpace<>());
     }
 }
