@@ -110,6 +110,21 @@ class WorkByHandTest {
     }
 
     @Test
+    void aDiskThatItsOwnerHasMountedElsewhereDuringAPauseHoldsUpTheRecovery() {
+        boot(service(DISK).replace("disable", "relocate"));
+        pause(false, true);
+        cluster.stopByHand(1, "a");
+        world.exitCodes.put("probe fs:disk on 1", AgentExit.MISPLACED);
+        pause(false, false);
+        cluster.pass(90);
+        assertThat(calls()).contains("[stop] fs:disk").doesNotContain("[start] fs:disk");
+
+        world.exitCodes.clear();
+        cluster.pass(60);
+        assertThat(calls()).containsOnlyOnce("[start] fs:disk");
+    }
+
+    @Test
     void adoptsNothingOutsideARestrictedDomain() {
         boot(service(APP).replace("domain='all'", "domain='pair'"));
         cluster.act(DISABLE, "a", 0);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.probe.Reading.State;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.wire.internal.Sighting;
 import org.quorate.wire.internal.Sighting.Kind;
 
@@ -42,6 +43,15 @@ record ProbeResult(ProbeScope scope, Credibility credibility, List<Reading> read
         if (!scope.includesOwn(scope.service())) {
             return scope.standing();
         }
+        return misplaced().or(this::vacated);
+    }
+
+    /** The holder reports this too, because its own stop may not end it. */
+    private Optional<Sighting> misplaced() {
+        return first(State.MISPLACED).map(reading -> seen(Kind.MISPLACED, reading));
+    }
+
+    private Optional<Sighting> vacated() {
         var own = readings.stream().filter(reading -> reading.isOfRole() == hasRoles()).toList();
         return own.stream().filter(reading -> reading.isOfRole() || reading.is(State.INACTIVE)).findFirst()
                 .filter(_ -> own.stream().noneMatch(reading -> credibility.proves(reading)
@@ -56,7 +66,7 @@ record ProbeResult(ProbeScope scope, Credibility credibility, List<Reading> read
 
     private Optional<Sighting> copy() {
         var active = content().filter(credibility::proves).toList();
-        return first(State.MISPLACED).map(reading -> seen(Kind.MISPLACED, reading))
+        return misplaced()
                 .or(() -> active.stream().filter(reading -> reading.hasState() && hasRunTwice(reading)).findFirst()
                         .map(reading -> seen(Kind.DUPLICATE, reading)))
                 .or(() -> active.stream().findFirst().map(first -> seen(isWhole() ? Kind.WHOLE : Kind.PART, first)));
@@ -78,12 +88,18 @@ record ProbeResult(ProbeScope scope, Credibility credibility, List<Reading> read
     private Optional<Sighting> doubt() {
         var open = readings.stream().filter(reading -> reading.is(State.TIMED_OUT) || reading.is(State.ERROR)).toList();
         return scope.standing().filter(seen -> seen.kind().isStray()
-                        && open.stream().anyMatch(reading -> reading.use().path().equals(seen.resource())))
+                        && Stream.concat(open.stream().map(Reading::use), unread())
+                                .anyMatch(use -> use.path().equals(seen.resource())))
                 .or(() -> open.stream().filter(reading -> reading.is(State.TIMED_OUT) && reading.isExclusive())
                         .findFirst().map(reading -> seen(afterTimeout(), reading)))
                 .or(() -> open.stream().filter(reading -> reading.is(State.TIMED_OUT)
                         || reading.use().resource().rule().probes()).findFirst()
                         .map(reading -> seen(Kind.UNKNOWN, reading)));
+    }
+
+    /** The resources that the probe has left out, as it does while this node has their locks. */
+    private Stream<TreeNode> unread() {
+        return scope.unshared().filter(use -> !scope.includes(use));
     }
 
     private Kind afterTimeout() {

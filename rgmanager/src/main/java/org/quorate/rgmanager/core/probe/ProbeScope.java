@@ -61,6 +61,7 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
         return record.is(STARTED) && record.owner() == context.self() && (record.frozen()
                 ? purpose == ProbePurpose.RESUME
                         || purpose == ProbePurpose.RESUME_PREVIEW && !by.replicated().isUnit(unit)
-                : standing().filter(seen -> seen.is(Sighting.Kind.VACATED, Sighting.Kind.PROMOTED)).isPresent());
+                : standing().filter(seen -> seen.is(Sighting.Kind.VACATED, Sighting.Kind.PROMOTED,
+                        Sighting.Kind.MISPLACED)).isPresent());
     }
 }
