@@ -37,7 +37,8 @@ public record Plan(byte[] draft, List<Step> steps) {
 
         /** Whether it may start the services that it is about. */
         public boolean mayStart() {
-            return endsPause() || this == ENABLE || this == RESTART || this == RELOCATE || this == MIGRATE;
+            return endsPause() || this == ENABLE || this == RESTART || this == RELOCATE || this == MIGRATE
+                    || this == BAN || this == UNBAN;
         }
 
         /** Whether an administrator says with it that the cause of the service's failures is repaired. */

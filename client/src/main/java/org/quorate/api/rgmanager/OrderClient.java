@@ -19,6 +19,8 @@ import org.quorate.wire.RefusedException;
 public final class OrderClient {
     /** A resource takes as long to restart as its agent likes. */
     private static final Duration END = Duration.ofDays(1);
+    /** A manager that hangs must not hold up the command that drains or stops its node. */
+    private static final Duration PROBES = Duration.ofMinutes(2);
     /** The least time for one answer, so that a wait with a limit of zero gets one. */
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -40,7 +42,7 @@ public final class OrderClient {
      * @throws RefusedException when the rgmanager of this node is too old for the order
      */
     public RgReply.Ended give(ServiceOrder order) throws IOException, RefusedException {
-        return ask(order, END);
+        return ask(order, order instanceof ServiceOrder.Probe ? PROBES : END);
     }
 
     /**

@@ -112,6 +112,11 @@ class StrayCopiesTest extends OneCluster {
             on(2, "umount /run/restore");
             exits(0, "quorate service start files node1");
             assertThat(nodesWhere(mounted)).containsExactly(1);
+
+            on(2, "mount " + disk.path() + " /run/restore");
+            assertThat(exits(4, "quorate node drain node1")).contains("files");
+            assertThat(nodesWhere("mountpoint -q /run/data")).containsExactly(1);
+            on(2, "umount /run/restore");
             exits(0, "clusvcadm -d files");
         }
     }

@@ -101,6 +101,7 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
 
     /** The effect if the daemons of these nodes stop. */
     public Effect effectOfStop(List<String> nodes) {
+        new Probing(paths).all();
         try {
             return Effect.of(predictor().ofStop(nodes));
         } catch (IOException unanswered) {

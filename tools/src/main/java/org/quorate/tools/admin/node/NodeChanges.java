@@ -13,6 +13,7 @@ import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.PlannedChange;
+import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
@@ -35,8 +36,9 @@ final class NodeChanges {
     }
 
     PlannedChange drain(String node, boolean drained) throws IOException {
-        return new ConfigChange(active, drafts.drained(node, drained), "quorate node " + (drained ? "drain" : "resume"))
-                .plan();
+        var draft = drafts.drained(node, drained);
+        new Probing(active.paths()).all();
+        return new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
     }
 
     /** A node that cluster.conf has already gets the remaining steps. */
