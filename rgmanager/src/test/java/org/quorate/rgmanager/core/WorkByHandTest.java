@@ -402,6 +402,19 @@ class WorkByHandTest {
     }
 
     @Test
+    void statusChildMaxLimitsTheProbesAtOnce() {
+        cluster = new ServiceWorld(4, 3, "status_child_max='1'",
+                service(APP) + "<service name='b' domain='all'><script name='b'/></service>");
+        world = cluster.world;
+        cluster.pass(30);
+        Stream.of("app", "b").forEach(name -> world.durations.put("status script:" + name + " on 3",
+                Duration.ofSeconds(10)));
+        var began = world.now();
+        checkNow();
+        assertThat(began.until(world.now()).toSeconds()).isBetween(20L, 22L);
+    }
+
+    @Test
     void routineProbesHaveABudget() {
         cluster = new ServiceWorld(central, IntStream.range(0, 120).mapToObj(n ->
                 "<service name='s%d'><ip address='10.0.0.%d'/></service>".formatted(n, n))

@@ -50,7 +50,7 @@ final class ProbeSchedule {
     void joined(Predicate<ServiceName> cleaned) {
         // A false stray copy holds up its service, so those come first.
         context.declared().stream().filter(cleaned).sorted(Comparator.comparing(service -> standing(service).isEmpty()))
-                .forEach(this::calibrate);
+                .forEach(this::calibrateUnlessStarting);
         context.declared().stream().filter(service -> standing(service).isPresent())
                 .forEach(service -> prober.probe(service, ProbePurpose.SURVEY));
     }
@@ -69,6 +69,15 @@ final class ProbeSchedule {
             }
         } else if (before.is(STARTING) && record.is(STARTED) && service.equals(record.name())
                 && standing(service).isEmpty()) {
+            calibrate(service);
+        }
+    }
+
+    /** A script does not expect a status check beside its start. */
+    private void calibrateUnlessStarting(ServiceName service) {
+        if (context.isStartDue(service) && !context.targets().isNotAutomatic(service) && standing(service).isEmpty()) {
+            uncalibrated.add(service);
+        } else {
             calibrate(service);
         }
     }

@@ -30,6 +30,10 @@ final class Prober {
     private final Credibility credibility = new Credibility();
     /** The probes of each service, by the name under which they call agents. The first runs; no entry is empty. */
     private final SortedMap<ServiceName, Deque<Run>> runs = new TreeMap<>();
+    /** The first probes of their services that wait for {@code status_child_max}, oldest first. */
+    private final Deque<Run> queued = new ArrayDeque<>();
+    /** The number of agent calls that have not ended. */
+    private int calls;
     /** The newest configuration that this node has read; it may not be in use yet. */
     private ServiceConfiguration newest;
 
@@ -122,6 +126,8 @@ final class Prober {
 
     /** Ends all probes, so that none outlives this manager or holds up the stop of an instance. */
     void abandon() {
+        queued.forEach(run -> runs.remove(Probes.caller(run.scope.service())));
+        queued.clear();
         runs.forEach((caller, queue) -> {
             var first = queue.element();
             queue.removeIf(run -> run != first);
@@ -142,8 +148,21 @@ final class Prober {
     private void next(Run run) {
         if (run.left.isEmpty()) {
             end(run);
-            return;
+        } else {
+            queued.add(run);
+            callQueued();
         }
+    }
+
+    /** Probes count apart from the status checks, so that neither can starve the other. */
+    private void callQueued() {
+        while (!queued.isEmpty() && calls < newest.slots().limit()) {
+            calls++;
+            call(queued.remove());
+        }
+    }
+
+    private void call(Run run) {
         var scope = run.scope;
         var use = run.left.element();
         // Some agents tell the role of a running instance only in an ordinary check.
@@ -164,6 +183,8 @@ final class Prober {
         if (queue == null) {
             return false;
         }
+        calls--;
+        callQueued();
         var run = queue.element();
         if (run.abandoned) {
             makeWay(ended.service());

@@ -23,6 +23,10 @@ public final class CheckSlots {
         return new CheckSlots(limit);
     }
 
+    public int limit() {
+        return limit;
+    }
+
     /** Takes a slot if one is free. An urgent check always gets one, or routine checks could delay a recovery. */
     boolean take(boolean urgent) {
         if (taken >= limit && !urgent) {
