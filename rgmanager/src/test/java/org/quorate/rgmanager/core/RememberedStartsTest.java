@@ -116,13 +116,17 @@ class RememberedStartsTest {
         assertThat(List.of(cluster.nodeOf("a"), cluster.nodeOf("c"))).as(cluster.story()).containsExactly(2, 2);
     }
 
-    @Test
-    void aFollowerThatFailsEverywhereMovesItsLeaderOnceToEachNode() {
-        boot(A.replace("domain='d'", "with='c'") + "<service name='c' domain='d'><script name='c'/></service>");
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aFollowerThatFailsEverywhereMovesItsLeaderOnceToEachNode(long seed) {
+        cluster = new ServiceWorld(seed, 3, central, DOMAINS + A.replace("domain='d'", "with='c'")
+                + "<service name='c' domain='d'><script name='c'/></service>");
+        cluster.pass(30);
         cluster.world.exitCodes.put("start script:a", 1);
         cluster.world.calls.clear();
         cluster.act(RESTART, "a", 0);
-        cluster.pass(900);
-        assertThat(cluster.world.calls).filteredOn(call -> call.agent().line().equals("[start] script:c")).hasSize(2);
+        cluster.pass(300);
+        assertThat(cluster.world.calls).filteredOn(call -> call.agent().line().equals("[start] script:c"))
+                .as(cluster::story).hasSize(2);
     }
 }

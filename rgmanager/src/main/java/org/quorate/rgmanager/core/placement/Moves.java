@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.placement.Target.Stop;
 import org.quorate.rgmanager.core.placement.Target.Wait;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
 import org.quorate.rgmanager.core.policy.SightingRules;
@@ -121,10 +122,14 @@ final class Moves {
                         + " keeps failing soon after it joins", probation(better.getFirst())));
     }
 
-    /** Whether a follower could run on a node and cannot here, and one of the two is new. */
+    /**
+     * Whether a follower could run on a node and cannot here, and one of the two is new. A failed start always is,
+     * because it can come before the leader is first judged on its new node.
+     */
     private boolean freesFollower(Ranking ranking, int node) {
         return ranking.fit(owner) == Fit.STRANDS_FOLLOWER && ranking.fit(node) != Fit.STRANDS_FOLLOWER
-                && (track.judged(owner) != Fit.STRANDS_FOLLOWER || track.judged(node) == Fit.STRANDS_FOLLOWER);
+                && (track.judged(owner) != Fit.STRANDS_FOLLOWER || track.judged(node) == Fit.STRANDS_FOLLOWER
+                        || PlacementRules.written(cluster).hasFollowerFailedOn(service, owner));
     }
 
     private Optional<Moment> probation(int node) {

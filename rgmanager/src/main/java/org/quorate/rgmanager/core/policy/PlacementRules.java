@@ -193,6 +193,12 @@ public final class PlacementRules {
                 .or(() -> failedRequirement(follower, node)).or(() -> failedStart(follower, node));
     }
 
+    /** Whether a service that is with a leader has failed to start on a node, and has not run since. */
+    public boolean hasFollowerFailedOn(ServiceName leader, int node) {
+        return groupOf(leader).stream().skip(1).anyMatch(follower -> failedStart(follower, node).isPresent()
+                && cluster.note(follower).failedStarts().containsKey(node));
+    }
+
     /** Why a node is tried last for a service. */
     Optional<String> failedStart(ServiceName service, int node) {
         return new SightingRules(cluster, service).demerit(node);
