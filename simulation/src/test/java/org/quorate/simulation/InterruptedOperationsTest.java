@@ -108,7 +108,11 @@ class InterruptedOperationsTest {
             script.runFor(4);
             // The update that removes sql lasts until the new service is cleaned up. The crash comes in that time.
             var cleanUp = script.site().agents().hold("ip:10.1.0.4", "stop");
+            var probe = script.site().agents().hold("ip:10.1.0.4", "probe");
             script.update(CONF.replace("</rm>", "<service name='ftp'><ip address='10.1.0.4'/></service></rm>"));
+            script.runFor(4);
+            // Only a resource whose probe has no answer is cleaned up.
+            probe.fail();
             script.await("node2 cleans up ftp", () -> script.site().agents().isChanging(script.node(2).machine()));
 
             script.process(2, "rgmanager").end();
