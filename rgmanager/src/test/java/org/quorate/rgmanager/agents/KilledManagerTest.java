@@ -107,7 +107,8 @@ class KilledManagerTest {
     @Test
     void nextManagerAdoptsAndStopsRunningServices() throws Exception {
         start();
-        await().atMost(SOON).until(() -> calls().contains("status"));
+        // The status call before the start is a probe.
+        await().atMost(SOON).until(() -> String.join(" ", calls()).contains("start status"));
         var server = serverProcess();
         assertThat(present()).containsExactly("mount", "address", "server");
         assertThat(zombies()).isEmpty();
