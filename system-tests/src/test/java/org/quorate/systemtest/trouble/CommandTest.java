@@ -118,6 +118,20 @@ class CommandTest {
     }
 
     @Test
+    void aRollbackRestoresAVersionOfTheHistory() throws Exception {
+        one.run("ccs_tool", "set", DELAY, "4").well();
+        var earlier = version(Files.readString(one.conf()));
+        one.run("ccs_tool", "set", DELAY, "5").well();
+
+        one.run("ccs_tool", "rollback", String.valueOf(earlier)).well();
+
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(two.conf()).content()
+                .contains("config_version=\"" + (earlier + 2) + "\"", "post_fail_delay=\"4\""));
+        assertThat(one.run("ccs_tool", "history", "-d").well().out()).contains("post_fail_delay=\"5\"");
+        one.run("ccs_tool", "unset", DELAY).well();
+    }
+
+    @Test
     void refusesAnEditThatLosesQuorum() throws Exception {
         var before = Files.readString(one.conf());
         var refused = one.run("ccs_tool", "set", VOTES, "5").plain();
