@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * An order to rgmanager that RHCS does not have; {@link OrderClient} gives it. All need root, and are refused while an
- * rgmanager of release 0.3.0 is a member.
+ * An order to rgmanager that RHCS does not have; {@link OrderClient} gives it. All need root.
  *
  * <p>The interface is not sealed, so that later releases can add orders. Only its own records can be sent. A
  * {@code resource} is named by its name, by {@code type:name}, or by its {@linkplain Explanation.Resource#path path}.

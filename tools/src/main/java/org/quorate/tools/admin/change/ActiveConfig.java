@@ -71,8 +71,8 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
 
     /** The effect of orders, as the daemons' own rules predict it. */
     public Effect effectOf(List<Plan.Step> orders) {
-        new Probing(paths).before(orders);
-        return Effect.of(predictor().preview(new Plan(new byte[0], orders)), config);
+        return new Probing(paths).before(orders)
+                .and(Effect.of(predictor().preview(new Plan(new byte[0], orders)), config));
     }
 
     /** The orders as one change, which gives them in turn. */
@@ -101,9 +101,9 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
 
     /** The effect if the daemons of these nodes stop. */
     public Effect effectOfStop(List<String> nodes) {
-        new Probing(paths).all();
+        var probed = new Probing(paths).beforeMoves();
         try {
-            return Effect.of(predictor().ofStop(nodes));
+            return probed.and(Effect.of(predictor().ofStop(nodes)));
         } catch (IOException unanswered) {
             return Effect.unknown(unanswered.getMessage());
         }

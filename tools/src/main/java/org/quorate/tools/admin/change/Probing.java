@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.OrderClient;
+import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -13,29 +14,47 @@ import org.quorate.wire.RefusedException;
 
 /** The probes of all members that a command asks for, so that it judges the machines as they are now. */
 public record Probing(Paths paths) {
+    private static final ServiceOrder.Probe ALL = new ServiceOrder.Probe(List.of(), false);
+
     /** Probes all services, and returns why that was not possible, if so. */
     public Optional<String> all() {
-        return give(new ServiceOrder.Probe(List.of(), false));
+        return Optional.of(give(ALL)).filter(ended -> ended.result() != ServiceResult.SUCCESS).map(RgReply.Ended::why);
     }
 
-    /** Probes what these orders would start. If that fails, their preview has the older results. */
-    void before(List<Plan.Step> orders) {
+    /** Probes all services before a change that may move any of them. */
+    public Effect beforeMoves() {
+        return effectOf(give(ALL));
+    }
+
+    /** Probes what these orders would start. */
+    Effect before(List<Plan.Step> orders) {
         var starts = orders.stream().filter(order -> order.action().mayStart()).toList();
-        if (!starts.isEmpty()) {
-            give(new ServiceOrder.Probe(starts.stream().anyMatch(order -> order.service().isEmpty()) ? List.of()
-                    : starts.stream().map(order -> ServiceName.parse(order.service())).toList(),
-                    starts.stream().anyMatch(order -> order.action().endsPause())));
+        if (starts.isEmpty()) {
+            return Effect.NONE;
         }
+        List<ServiceName> services = starts.stream().anyMatch(order -> order.service().isEmpty()) ? List.of()
+                : starts.stream().map(order -> ServiceName.parse(order.service())).toList();
+        return effectOf(give(new ServiceOrder.Probe(services,
+                starts.stream().anyMatch(order -> order.action().endsPause()))));
     }
 
-    private Optional<String> give(ServiceOrder.Probe order) {
+    /** Probes that do not end need {@code --force}. A rolling upgrade has none, and must go on without it. */
+    static Effect effectOf(RgReply.Ended probed) {
+        String unseen = "work by hand since the last probe is not seen: " + probed.why();
+        if (probed.result() == ServiceResult.SUCCESS) {
+            return Effect.NONE;
+        }
+        return probed.result() == ServiceResult.TRY_AGAIN ? Effect.NONE.risking(unseen)
+                : Effect.NONE.noting("Note: " + unseen);
+    }
+
+    private RgReply.Ended give(ServiceOrder.Probe order) {
         try {
-            var ended = new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
-            return Optional.of(ended.why()).filter(_ -> ended.result() != ServiceResult.SUCCESS);
+            return new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
         } catch (RefusedException tooOld) {
-            return Optional.of(tooOld.getMessage());
+            return new RgReply.Ended(ServiceResult.WARNING, 0, tooOld.getMessage());
         } catch (IOException missing) {
-            return Optional.of("rgmanager does not answer on this node");
+            return new RgReply.Ended(ServiceResult.WARNING, 0, "rgmanager does not answer on this node");
         }
     }
 }

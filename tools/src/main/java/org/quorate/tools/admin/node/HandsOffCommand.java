@@ -10,7 +10,6 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
-import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.whatif.Plan;
@@ -87,7 +86,7 @@ public abstract sealed class HandsOffCommand implements Callable<Integer> {
             var actions = actions(node, status);
             var change = active.planned(actions.stream().map(one -> new Plan.Step(one, "", node.orElse(""))).toList());
             var nodes = node.map(List::of).orElse(active.names().nodes());
-            boolean isSo = status.servicesKnown() && change.effect().equals(Effect.NONE)
+            boolean isSo = status.servicesKnown() && change.effect().services().isEmpty()
                     && nodes.stream().allMatch(one -> status.isHandsOff(one) == pauses)
                     && (pauses || !isLeftUndone(active, nodes));
             return isSo ? PlannedChange.none((pauses ? "Paused already: " : "Not paused: ") + String.join(", ", nodes)

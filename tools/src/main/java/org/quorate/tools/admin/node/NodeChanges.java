@@ -37,8 +37,9 @@ final class NodeChanges {
 
     PlannedChange drain(String node, boolean drained) throws IOException {
         var draft = drafts.drained(node, drained);
-        new Probing(active.paths()).all();
-        return new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
+        var probed = new Probing(active.paths()).beforeMoves();
+        var change = new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
+        return change.changes() ? change.with(change.effect().and(probed)) : change;
     }
 
     /** A node that cluster.conf has already gets the remaining steps. */
