@@ -241,7 +241,6 @@ own_state() {
 stop() {
     find_processes
     [ -z "$servers" ] || lacks_quorum || delegate STOP
-    [ ! -e "$run/job.lock" ] || prepare_run || return "$OCF_ERR_GENERIC"
     end_processes || return
     if [ -e "$run/started" ] && ! lacks_quorum; then
         withdraw 2> /dev/null

@@ -59,9 +59,7 @@ final class Slots {
         }
         round.put(Attribute.SLOTS, list(round, kept));
         remember(round, kept.stream().map(Slot::name));
-        // An agent of release 0.3.0 publishes no settings, and would never use its slot.
-        others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)
-                        && !view.value(node, Attribute.SETTINGS).isEmpty()).map(Slots::nameOf)
+        others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)).map(Slots::nameOf)
                 .filter(name -> kept.stream().noneMatch(slot -> slot.name().equals(name)))
                 .forEach(name -> round.then(new Step.CreateSlot(name)));
     }

@@ -60,7 +60,7 @@ final class ServerConfig {
         return resource.work().resolveSibling("postgresql.conf");
     }
 
-    /** As much as the file of an earlier supervisor, or of release 0.3.0, tells. */
+    /** As much as the file of an earlier supervisor tells. */
     Wiring inherited() {
         var line = STANDBYS.matcher(TextFiles.read(file));
         return new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
@@ -155,10 +155,6 @@ final class ServerConfig {
 
     /** Writes the settings, and returns whether the server must read its files again. */
     boolean write(Wiring wiring, String self) throws IOException {
-        if (TextFiles.read(base).startsWith("include")) {
-            // Release 0.3.0 has started this server, and had no slots to bound.
-            TextFiles.write(base, defaults() + TextFiles.read(base));
-        }
         update(resource.work().resolve("archive"), wiring.archive() + "\n");
         var lines = new ArrayList<>(List.of("include 'base.conf'",
                 "primary_conninfo = " + quoted(wiring.upstream().map(upstream -> resource.address(upstream.node(),

@@ -258,26 +258,20 @@ class PostgresLayoutTest extends OnPostgresNodes {
 
     @Test
     @Tag("release")
-    void takesOverFromTheThirdReleaseNodeByNode() throws IOException {
+    void opensTheDataOfTheThirdReleaseAfterAFullStop() throws IOException {
         create(3, "on");
-        // That release's rgmanager has no --snapshot.
-        cluster.sh("mkdir -p old/bin old/usr/share && cp -a " + Releases.tree(Releases.THIRD)
-                + "/usr/share/cluster old/usr/share && cp -L usr/libexec/quorate/crm/* old/bin"
-                + " && sed -i '2i [ \"$1\" != --snapshot ] || exit 64' old/bin/crm_attribute");
-        for (var node : List.of(a, b, c)) {
-            node.tree = folder.resolve("old");
-            node.commands = folder.resolve("old/bin");
-        }
+        cluster.sh("mkdir -p old/usr/share && cp -a " + Releases.tree(Releases.THIRD)
+                + "/usr/share/cluster old/usr/share");
+        List.of(a, b, c).forEach(node -> node.tree = folder.resolve("old"));
         cluster.form();
-        var servers = List.of(a.postmaster(), b.postmaster());
-
-        // A package replaces the agent under the running server.
-        a.tree = folder;
-        b.tree = folder;
-        cluster.checkUntil(() -> a.sql("select count(*) from pg_replication_slots where active").equals("1"));
         a.sql("insert into t values (1)");
-        assertThat(List.of(a.postmaster(), b.postmaster())).isEqualTo(servers);
-        assertThat(a.sql("show max_slot_wal_keep_size")).isNotEqualTo("-1");
+        a.succeeds("demote");
+        for (var node : List.of(a, b, c)) {
+            node.succeeds("stop");
+            node.tree = folder;
+        }
+
+        cluster.form();
 
         switchOver(a, c);
         cluster.awaitSynchronous(a, b);

@@ -163,7 +163,7 @@ final class PostgresNodes implements AutoCloseable {
         /** The installation whose agent it runs. */
         Path tree = folder;
         /** The directory with {@code crm_attribute} and its like. */
-        Path commands = folder.resolve("usr/libexec/quorate/crm");
+        private final Path commands = folder.resolve("usr/libexec/quorate/crm");
         /** Makes its writes of stored attributes fail, as they do without quorum. */
         volatile boolean cannotStore;
         volatile boolean quorate = true;
