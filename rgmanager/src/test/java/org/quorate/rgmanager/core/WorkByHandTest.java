@@ -165,6 +165,23 @@ class WorkByHandTest {
         assertThat(world.facts(world.node(1)).failures()).isEmpty();
     }
 
+    @Test
+    void aRepairThatWaitedForAStrayCopyIsMadeWhenThatHasGone() {
+        boot(service(DISK + "<script name='app' __independent_subtree='1'/>"));
+        pause(false, true);
+        world.node(1).running.get(A).removeIf(path -> path.endsWith("script:app"));
+        cluster.startByHand(3, "a", "script:app");
+        pause(false, false);
+        cluster.pass(60);
+        assertThat(calls()).contains("[stop] script:app").doesNotContain("[start] script:app");
+
+        cluster.stopByHand(3, "a");
+        cluster.pass(15);
+
+        assertThat(calls()).contains("[start] script:app").doesNotContain("[stop] fs:disk");
+        assertThat(owner()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, 5, true, 3", "true, 5, true, 3", "true, -1, true, 1", "false, 5, false, 1"})
     void resumeAdoptsARoleIfItsAgentAllows(boolean wholeCluster, String score, boolean demoted, int primary) {

@@ -44,6 +44,8 @@ final class StepRunner {
     private WaitCondition waiting = new WaitCondition.Nothing();
     /** The request of the current or last job. */
     private ServiceRequest request = ServiceRequest.STATUS;
+    /** Whether resources were to start and could not, since the last {@link #takeSkippedStart}. */
+    private boolean skippedStart;
     /** The reason recorded with the job's writes and calls; a Because step replaces it. */
     private String cause = "";
     /** Whether the job is a stop for a change of configuration. */
@@ -247,6 +249,7 @@ final class StepRunner {
         boolean startsSome = operation == Operation.CONDITIONAL_START || operation == Operation.CONVALESCE;
         if (startsSome && !context.mayStartResources(service, configuration.get())) {
             // A repair would also start what an update has added, and another node may still have that.
+            skippedStart |= operation == Operation.CONDITIONAL_START;
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         var run = TreeRun.of(service, operation, configuration.get(), context);
@@ -255,6 +258,13 @@ final class StepRunner {
         }
         waitFor(new WaitCondition.Tree(run, then));
         return run.goOn().map(then);
+    }
+
+    /** Whether a start of some resources has to be made up for; true once. */
+    boolean takeSkippedStart() {
+        boolean skipped = skippedStart;
+        skippedStart = false;
+        return skipped;
     }
 
     private Optional<RequestStep> migrate(RequestStep.Migrate migration) {

@@ -23,7 +23,7 @@ final class Upkeep {
     private final StatusChecks checks;
     /** Whether a clean-up stop was queued for a disabled VM that may be here; reset when that no longer holds. */
     private boolean swept;
-    /** Whether the service runs here without what the last configuration added to it. */
+    /** Whether the service runs here without what an update has added, or what a repair has stopped. */
     private boolean growing;
 
     Upkeep(ServiceName service, CoreContext context, Worker worker, RunPermission permission, OperatedTree tree,
@@ -38,7 +38,7 @@ final class Upkeep {
         lock = permission.lock();
     }
 
-    /** The service has new resources, which are to start when their locks are held. */
+    /** The service has resources that are to start when their locks are held, and no stray copy is left. */
     void growLater() {
         growing = true;
     }
@@ -91,9 +91,10 @@ final class Upkeep {
     private void takeParts() {
         boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
         if (complete && growing && !context.reconfiguring(service) && !record().frozen()
+                && context.mayStartResources(service, tree.configuration().orElseThrow())
                 && new SightingRules(context, service).againstGrowth().isEmpty()) {
             growing = false;
-            worker.accept(Job.own(CONDITIONAL_START, 0, "its new resources have stopped elsewhere"));
+            worker.accept(Job.own(CONDITIONAL_START, 0, "its missing resources have stopped elsewhere"));
         }
     }
 

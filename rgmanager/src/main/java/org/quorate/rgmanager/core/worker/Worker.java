@@ -283,6 +283,9 @@ public final class Worker {
     private void answered(Answer answer) {
         var job = queue.finish(answer.result());
         runner.expecting().ifPresent(sending::ended);
+        if (runner.takeSkippedStart()) {
+            upkeep.growLater();
+        }
         if (job.request() == CONDITIONAL_START && answer.result() == ServiceResult.FAILURE) {
             // Its record says started, which must not last until the next regular check.
             queue.addFirst(Job.own(STATUS, 0, "a changed resource has failed to start"));
