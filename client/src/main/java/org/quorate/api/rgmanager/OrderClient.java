@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -56,14 +57,35 @@ public final class OrderClient {
      * @throws RefusedException when the rgmanager of this node is too old for the order
      */
     public RgReply.Ended awaitSettled(Duration limit, Consumer<String> waiting) throws IOException, RefusedException {
+        return repeat(ServiceOrder.CheckSettled::new, limit, waiting);
+    }
+
+    /**
+     * Waits as {@link #awaitSettled} does, but only for some services, and until those that run have passed a check.
+     * A member of release 0.4.0 waits for all its services instead.
+     *
+     * @param age the time since the change began
+     * @return also {@link ServiceResult#FAILURE}, with the agent's error, as soon as one of those services has failed
+     * @throws IOException      when no cmand or rgmanager answers on this node
+     * @throws RefusedException when the rgmanager of this node is too old for the order
+     */
+    public RgReply.Ended awaitChange(Touched touched, Duration age, Duration limit, Consumer<String> waiting)
+            throws IOException, RefusedException {
+        var asked = Clock.MONOTONIC.now();
+        return repeat(version -> new ServiceOrder.CheckChange(version, touched,
+                age.plus(asked.until(Clock.MONOTONIC.now())).toMillis()), limit, waiting);
+    }
+
+    private RgReply.Ended repeat(IntFunction<ServiceOrder> checkOfVersion, Duration limit, Consumer<String> waiting)
+            throws IOException, RefusedException {
         var began = Clock.MONOTONIC.now();
-        ServiceOrder check;
+        int version;
         try (var cman = CmanClient.connect(paths, program)) {
-            check = new ServiceOrder.CheckSettled(cman.status().configVersion());
+            version = cman.status().configVersion();
         }
         while (true) {
             var left = limit.minus(began.until(Clock.MONOTONIC.now()));
-            var ended = ask(check, Collections.max(List.of(left, ANSWER)));
+            var ended = ask(checkOfVersion.apply(version), Collections.max(List.of(left, ANSWER)));
             boolean passes = ended.result() == ServiceResult.TRY_AGAIN || ended.result() == ServiceResult.NO_QUORUM;
             if (!passes || !left.isPositive()) {
                 return ended;

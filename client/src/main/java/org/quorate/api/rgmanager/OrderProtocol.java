@@ -21,7 +21,8 @@ public final class OrderProtocol {
                     .with(FIRST + 7, ServiceOrder.HandsOn.class)
                     .with(FIRST + 8, ServiceOrder.ApplyUpdate.class)
                     .with(FIRST + 9, ServiceOrder.ApplyUpdates.class)
-                    .with(FIRST + 10, ServiceOrder.Probe.class),
+                    .with(FIRST + 10, ServiceOrder.Probe.class)
+                    .with(FIRST + 11, ServiceOrder.CheckChange.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

@@ -114,4 +114,17 @@ public interface ServiceOrder {
      * @param configVersion the oldest version of cluster.conf that a manager may use
      */
     record CheckSettled(int configVersion) implements ServiceOrder {}
+
+    /**
+     * Asks once whether the services that a change touches have settled and passed a check;
+     * {@link OrderClient#awaitChange} repeats that.
+     *
+     * @param configVersion as in {@link CheckSettled}
+     * @param ageMillis     the time since the change began; earlier failures are not its own
+     */
+    record CheckChange(int configVersion, Touched touched, long ageMillis) implements ServiceOrder {
+        public CheckChange {
+            Objects.requireNonNull(touched, "touched");
+        }
+    }
 }

@@ -146,7 +146,7 @@ final class OrderCalls {
             case UNMANAGE -> done(ask, "unmanage " + call.resource(), "");
             case MANAGE -> done(ask, "manage " + call.resource(), "");
             case END_BANS, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
-            case CHECK_SETTLED -> settling.verdict(call.number());
+            case CHECK_SETTLED -> settling.verdict(call);
             case RESTART -> throw new AssertionError("a worker answers a restart");
         };
     }

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.placement.Target;
@@ -33,7 +36,8 @@ final class Settling {
     private static final Answer SETTLED = new Answer(ServiceResult.SUCCESS, 0, "");
     /** Of two answers, the one that says more comes last. */
     private static final Comparator<Answer> BY_WEIGHT = Comparator
-            .<Answer, Boolean>comparing(answer -> answer.result() == ServiceResult.WARNING)
+            .<Answer, Boolean>comparing(answer -> answer.result() == ServiceResult.TRY_AGAIN)
+            .thenComparing(answer -> answer.result() == ServiceResult.WARNING)
             .thenComparing(answer -> !answer.why().isEmpty());
 
     private final CoreContext context;
@@ -50,7 +54,7 @@ final class Settling {
     private int lastBusy;
 
     /** One question, with {@link #messages} at its beginning and the managers that it has gone to. */
-    private record Round(int version, long messages, SortedSet<Integer> asked, Consumer<Answer> then) {}
+    private record Round(OrderCall call, long messages, SortedSet<Integer> asked, Consumer<Answer> then) {}
 
     /**
      * Nothing is asked yet.
@@ -79,8 +83,9 @@ final class Settling {
     }
 
     /** Asks one manager after the other; {@code then} gets TRY_AGAIN unless the cluster has settled. */
-    void check(int version, Consumer<Answer> then) {
-        askNext(new Round(Math.max(version, context.configuration().version()), messages, new TreeSet<>(), then),
+    void check(int version, List<ServiceOrder.CheckChange> change, Consumer<Answer> then) {
+        askNext(new Round(new OrderCall(OrderCall.Kind.CHECK_SETTLED, "",
+                Math.max(version, context.configuration().version()), change), messages, new TreeSet<>(), then),
                 SETTLED);
     }
 
@@ -89,12 +94,15 @@ final class Settling {
         var next = Stream.concat(Stream.of(lastBusy).filter(managers::contains), managers.stream())
                 .filter(node -> !round.asked().contains(node)).findFirst();
         if (next.isEmpty()) {
-            round.then().accept(messages == round.messages() ? soFar : busy("the services are still changing"));
+            round.then().accept(messages == round.messages() || soFar.result() == ServiceResult.TRY_AGAIN ? soFar
+                    : busy("the services are still changing"));
             return;
         }
         round.asked().add(next.get());
-        peerCalls.order(next.get(), new OrderCall(OrderCall.Kind.CHECK_SETTLED, round.version()), answer -> {
-            if (answer.result() == ServiceResult.SUCCESS || answer.result() == ServiceResult.WARNING) {
+        peerCalls.order(next.get(), round.call(), answer -> {
+            // A busy manager must not hide a failure on another.
+            boolean seeksFailure = answer.result() == ServiceResult.TRY_AGAIN && !round.call().change().isEmpty();
+            if (seeksFailure || answer.result() == ServiceResult.SUCCESS || answer.result() == ServiceResult.WARNING) {
                 askNext(round, Collections.max(List.of(soFar, answer), BY_WEIGHT));
             } else if (answer.result() == ServiceResult.TRY_AGAIN || answer.result() == ServiceResult.NO_NODE) {
                 lastBusy = next.get();
@@ -106,7 +114,29 @@ final class Settling {
     }
 
     /** The answer of this manager. */
-    Answer verdict(long version) {
+    Answer verdict(OrderCall call) {
+        if (call.change().isEmpty()) {
+            return verdict(call.number(), new TouchedUnits(context, Touched.ALL));
+        }
+        var change = call.change().getFirst();
+        var touched = new TouchedUnits(context, change.touched());
+        var began = context.now().plus(Duration.ofMillis(-change.ageMillis()));
+        var failure = context.findings().failure(touched::isNamed, change.configVersion(), began);
+        if (failure.isPresent()) {
+            return new Answer(ServiceResult.FAILURE, context.self(), failure.get().line());
+        }
+        var answer = verdict(call.number(), touched);
+        if (answer.result() == ServiceResult.TRY_AGAIN) {
+            return answer;
+        }
+        var unchecked = workers.services().stream().filter(touched::isNamed)
+                .filter(unit -> workers.of(unit).checks().awaitsPass(began)).toList();
+        unchecked.forEach(unit -> workers.of(unit).checks().beginTrial(began));
+        return unchecked.isEmpty() ? answer
+                : busy(unchecked.getFirst() + " has yet to pass a check on " + context.nameOf(context.self()));
+    }
+
+    private Answer verdict(long version, TouchedUnits touched) {
         String here = context.nameOf(context.self());
         if (context.ending()) {
             return busy("rgmanager on " + here + " is shutting down");
@@ -117,13 +147,15 @@ final class Settling {
         if (context.configuration().version() < version || reconfiguring.getAsBoolean()) {
             return busy(here + " has not finished applying the newest cluster.conf");
         }
-        var mine = context.services().stream().filter(reconciler::actsFor).toList();
+        var mine = context.services().stream().filter(touched::includes).filter(reconciler::actsFor).toList();
         return mine.stream().filter(service -> !context.targets().of(service).lasts()).findFirst().map(this::words)
-                .or(() -> workers.services().stream().filter(service -> workers.of(service).hasRequests()).findFirst()
+                .or(() -> workers.services().stream().filter(touched::includes)
+                        .filter(service -> workers.of(service).hasRequests()).findFirst()
                         .map(service -> here + " is operating on " + service))
-                .or(replication::underWay).or(handsOff::underWay)
+                .or(() -> replication.underWay(touched::includes)).or(handsOff::underWay)
                 .or(() -> Optional.of(here + " is handling an event").filter(_ -> deciding.getAsBoolean()))
-                .map(Settling::busy).or(() -> handsOff.warning().map(why -> new Answer(ServiceResult.WARNING, 0, why)))
+                .map(Settling::busy).or(() -> handsOff.warning().filter(_ -> touched.includesThisNode())
+                        .map(why -> new Answer(ServiceResult.WARNING, 0, why)))
                 .orElseGet(() -> mine.stream().map(this::remark).max(BY_WEIGHT).orElse(SETTLED));
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
@@ -19,11 +20,13 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.whatif.ChangePreview;
 import org.quorate.rgmanager.whatif.OldDefinitions;
+import org.quorate.time.Moment;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.wire.Cbor;
@@ -74,9 +77,19 @@ final class ServiceWorld {
 
     /** Asks without a pause, so that no gap between two steps is missed, until the cluster has settled. */
     RgReply.Ended settle(int seconds) {
+        return repeat(() -> new ServiceOrder.CheckSettled(version), seconds);
+    }
+
+    /** The same for a change that began at this moment. */
+    RgReply.Ended settle(Touched touched, Moment began, int seconds) {
+        return repeat(() -> new ServiceOrder.CheckChange(version, touched, began.until(world.now()).toMillis() + 20),
+                seconds);
+    }
+
+    private RgReply.Ended repeat(Supplier<ServiceOrder> check, int seconds) {
         var end = world.now().plus(Duration.ofSeconds(seconds));
         while (true) {
-            long client = world.order(asker(), new ServiceOrder.CheckSettled(version));
+            long client = world.order(asker(), check.get());
             do {
                 world.runUntil(world.now().plus(Duration.ofMillis(2)));
             } while (!world.answers.containsKey(client));

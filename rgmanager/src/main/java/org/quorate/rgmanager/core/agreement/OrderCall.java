@@ -1,13 +1,17 @@
 package org.quorate.rgmanager.core.agreement;
 
+import java.util.List;
+import org.quorate.api.rgmanager.ServiceOrder;
+
 /**
  * An administrator's order between managers. The {@link GroupMessage.Ask} that carries it names the service and the
  * node. All members apply it at the same point, and the one that is asked answers.
  *
  * @param resource a path in the service's tree; empty if the kind has none
  * @param number   as the kind says
+ * @param change   narrows a {@code CHECK_SETTLED} to one change; at most one, and release 0.4.0 ignores it
  */
-public record OrderCall(Kind kind, String resource, long number) {
+public record OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change) {
     /**
      * Owners apply the updates that the service of the question has missed, or else those of its node. It travels as
      * the restart of no resource that the sender asks of itself, because release 0.4.0 can read that, and ignores it.
@@ -32,6 +36,15 @@ public record OrderCall(Kind kind, String resource, long number) {
         HANDS_ON,
         /** The same, and the node is known to be off. */
         RELEASE
+    }
+
+    public OrderCall {
+        change = change == null ? List.of() : List.copyOf(change);
+    }
+
+    /** An order that is about no change. */
+    public OrderCall(Kind kind, String resource, long number) {
+        this(kind, resource, number, List.of());
     }
 
     /** An order that is about no resource. */

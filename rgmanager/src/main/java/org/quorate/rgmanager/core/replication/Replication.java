@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Instance;
@@ -179,9 +180,10 @@ public final class Replication {
                 rows().flatMap(InstanceRows::running).toList());
     }
 
-    /** What the plans of some service are doing or about to do, if this manager runs them. */
-    public Optional<String> underWay() {
-        return coordinators.keySet().stream().filter(_ -> context.members().coordinator() == context.self())
+    /** What the plans of one of these services are doing or about to do, if this manager runs them. */
+    public Optional<String> underWay(Predicate<ServiceName> services) {
+        return coordinators.keySet().stream().filter(services)
+                .filter(_ -> context.members().coordinator() == context.self())
                 .flatMap(service -> coordinators.get(service).underWay().map(what -> service + " waits for " + what)
                         .stream()).findFirst();
     }

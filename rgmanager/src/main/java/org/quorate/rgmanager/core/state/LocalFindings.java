@@ -1,19 +1,46 @@
 package org.quorate.rgmanager.core.state;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.time.Moment;
 
-/** The results of this node's probes that only its own starts and stops need. */
+/** The results of this node's agent calls that no other node needs. */
 public final class LocalFindings {
     /** By service, the paths of the resources that its last probe found active, until their starts. */
     private final SortedMap<ServiceName, List<String>> active = new TreeMap<>();
     /** The services of which the probe for an update has left no doubt, until that update is applied. */
     private final SortedSet<ServiceName> certain = new TreeSet<>();
+    /** The latest failure of each service or instance here. Only answers to commands depend on it. */
+    private final SortedMap<ServiceName, Failure> failures = new TreeMap<>();
+
+    /**
+     * An operation that an agent has failed.
+     *
+     * @param began   when the operation began; for a check, when its resource was started
+     * @param version the newest version of cluster.conf that it may say something about
+     * @param line    for people, with the agent's words
+     */
+    public record Failure(Moment began, int version, String line) {}
+
+    public void failed(ServiceName unit, Failure failure) {
+        failures.put(unit, failure);
+    }
+
+    /** The first failure of these units that a change at this moment, or to this version, can have caused. */
+    public Optional<Failure> failure(Predicate<ServiceName> units, int version, Moment since) {
+        return failures.entrySet().stream().filter(one -> units.test(one.getKey())).map(Map.Entry::getValue)
+                .filter(one -> one.version() >= version && !one.began().isBefore(since))
+                .min(Comparator.comparing(Failure::began));
+    }
 
     public void active(ServiceName service, List<String> resources) {
         active.compute(service, (_, _) -> resources.isEmpty() ? null : new ArrayList<>(resources));

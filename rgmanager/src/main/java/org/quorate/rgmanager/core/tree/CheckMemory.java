@@ -25,6 +25,10 @@ public final class CheckMemory {
     private long exits;
     /** How many of {@link #exits} came before the last start, or before the last completed check began. */
     private long exitsChecked;
+    /** Whether a trial is to run with the next round of checks. */
+    private boolean trialWanted;
+    /** When the last trial passed; empty after a start, and after a trial that failed. */
+    private Optional<Moment> trialPassed = Optional.empty();
 
     /**
      * The deepest of the checks whose interval has passed since they ran, or since the start; otherwise the shallowest,
@@ -67,6 +71,33 @@ public final class CheckMemory {
         lastResult = OptionalInt.empty();
         startFailed = false;
         exitsChecked = exits;
+        trialPassed = Optional.empty();
+    }
+
+    /** Empty if this manager has not started the resource. */
+    public Optional<Moment> lastStart() {
+        return started;
+    }
+
+    /** Asks for a trial: a check ahead of its time that counts only if it passes, and moves no regular check. */
+    public void wantTrial() {
+        trialWanted = true;
+    }
+
+    /** The shallowest check, if a trial is wanted. */
+    public Optional<ActionRule> trial(List<ActionRule> actions) {
+        return trialWanted ? enabled(actions).min(Comparator.comparingInt(ActionRule::depth)) : Optional.empty();
+    }
+
+    public void trialEnded(boolean passed, Moment now) {
+        trialWanted = false;
+        trialPassed = Optional.of(now).filter(_ -> passed);
+    }
+
+    /** As {@link #hasPassed}, but only for checks and trials since this moment. */
+    public boolean hasPassedSince(Moment since, List<ActionRule> actions) {
+        return lastResult() == 0 && (enabled(actions).findAny().isEmpty() || Stream
+                .concat(ran.stream().map(Ran::when), trialPassed.stream()).anyMatch(when -> !when.isBefore(since)));
     }
 
     public void failedToStart(int exitCode) {

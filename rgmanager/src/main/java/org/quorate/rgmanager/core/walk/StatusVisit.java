@@ -30,7 +30,10 @@ final class StatusVisit {
             return new Done(failed(now));
         }
         Optional<ActionRule> due = node.checks().due(node.resource().actions(), now);
-        if (due.isEmpty() || !slots.take(node.checks().hasUncheckedExit())) {
+        if (due.isEmpty()) {
+            return trial(now);
+        }
+        if (!slots.take(node.checks().hasUncheckedExit())) {
             return decide(node.checks().lastResult(), now);
         }
         int depth = due.get().depth();
@@ -39,6 +42,19 @@ final class StatusVisit {
             slots.giveBack();
             node.checks().ended(depth, exits, later);
             return checked(exitCode, later);
+        }).orElseThrow();
+    }
+
+    /** Many scripts return before their program answers, so a failure ahead of the regular check means nothing. */
+    private VisitStep trial(Moment now) {
+        var check = node.checks().trial(node.resource().actions());
+        if (check.isEmpty() || !slots.take(false)) {
+            return decide(node.checks().lastResult(), now);
+        }
+        return VisitStep.run(node, "status", check.get().depth(), (exitCode, later) -> {
+            slots.giveBack();
+            node.checks().trialEnded(exitCode == 0, later);
+            return decide(node.checks().lastResult(), later);
         }).orElseThrow();
     }
 

@@ -5,16 +5,20 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.time.Moment;
 
 /** The status checks of one service on this member: when one begins, and when one has to make way. */
 public final class StatusChecks {
     /** A running status check holds up a request or an update for this long. */
     private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
+    private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(1);
 
     private final ServiceName service;
     private final CoreContext context;
@@ -25,6 +29,8 @@ public final class StatusChecks {
     private final EarlyChecks early;
     /** Whether a CheckDue timer is pending; there is at most one. */
     private boolean timerSet;
+    /** No trial begins before this. */
+    private Moment nextTrial;
 
     StatusChecks(ServiceName service, CoreContext context, Worker worker, JobQueue queue, StepRunner runner,
             OperatedTree tree) {
@@ -35,6 +41,7 @@ public final class StatusChecks {
         this.runner = runner;
         this.tree = tree;
         early = new EarlyChecks(service, context);
+        nextTrial = context.now();
     }
 
     /** Sets the timer of the next regular check, unless it is set. */
@@ -74,6 +81,30 @@ public final class StatusChecks {
         if (!replicas.isEmpty() && record.is(STARTED) && record.owner() == context.self()) {
             worker.accept(Job.own(STATUS, 0, "its role may change"));
         }
+    }
+
+    /** Whether the service is supervised here, and has a resource that has passed no check since then. */
+    public boolean awaitsPass(Moment since) {
+        var record = context.record(service);
+        return record.is(STARTED) && record.owner() == context.self() && !record.frozen()
+                && unchecked(since).findAny().isPresent();
+    }
+
+    /** Tries the checks of those resources ahead of their time, because a command waits for them. */
+    public void beginTrial(Moment since) {
+        if (worker.isIdle() && !context.now().isBefore(nextTrial)) {
+            unchecked(since).forEach(use -> use.checks().wantTrial());
+            worker.accept(Job.own(STATUS, 0, "a command waits for its check"));
+            // A check that found no free slot has ended at once, and needs no rest.
+            nextTrial = worker.isIdle() ? nextTrial : context.now().plus(BETWEEN_TRIALS);
+        }
+    }
+
+    /** A promotion is checked by its instance. */
+    private Stream<TreeNode> unchecked(Moment since) {
+        return tree.root().stream().flatMap(TreeNode::subtree).filter(use -> use.state() == ResourceState.STARTED
+                && !use.isNew() && use.role() != Role.PROMOTION
+                && !use.checks().hasPassedSince(since, use.resource().actions()));
     }
 
     /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */

@@ -1,6 +1,5 @@
 package org.quorate.rgmanager.core.worker;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
@@ -17,6 +16,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.TreeWalk;
+import org.quorate.rgmanager.core.walk.WalkResult;
 import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.rgmanager.core.walk.WalkStep.Announce;
 import org.quorate.rgmanager.core.walk.WalkStep.Complain;
@@ -34,12 +34,11 @@ final class TreeRun {
     private final TreeWalk walk;
     private final long ticket;
     private final Optional<UnitCalls> unit;
+    private final WalkFailures failures;
     /** Whether the walk has taken its first step; never reset. */
     private boolean begun;
     /** The place of its calls in the queue; an emergency raises it. */
     private AgentPriority priority;
-    /** One line for each failed agent call of this walk; only appended to. */
-    private final List<String> failures = new ArrayList<>();
     /** The agent call issued last; it stays after that has ended. */
     private Optional<RunAgent> running = Optional.empty();
     /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
@@ -54,6 +53,7 @@ final class TreeRun {
         this.configuration = configuration;
         ticket = context.calls().ticket();
         unit = UnitCalls.of(service, configuration, context);
+        failures = new WalkFailures(service, context, configuration);
         priority = switch (operation) {
             case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
             case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
@@ -112,7 +112,7 @@ final class TreeRun {
             return advance(walk.on(new OperationEnded(ended.node(), 0), context.now()));
         }
         if (ended.exitCode() != 0) {
-            running.ifPresent(agent -> failures.add(failure(agent, ended)));
+            running.ifPresent(agent -> failures.add(agent, ended));
             running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
                     .ifPresent(context::put);
         }
@@ -144,15 +144,6 @@ final class TreeRun {
         var place = repairs ? AgentPriority.RECOVERY : priority;
         unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
                 () -> context.calls().begin(service, agent, place, ticket));
-    }
-
-    private static String failure(RunAgent agent, AgentEnded ended) {
-        String output = ended.output();
-        return switch (ended.cause()) {
-            case EXITED -> agent.failure(ended.exitCode()) + (output.isEmpty() ? "" : ": " + output);
-            case TIMED_OUT -> agent.timedOut() + (output.isEmpty() ? "" : "; last output: " + output);
-            case CANCELLED -> agent.subject() + " was cancelled";
-        };
     }
 
     /** Whether another walk has to end something first. */
@@ -254,7 +245,10 @@ final class TreeRun {
                     return Optional.empty();
                 }
                 case Finished(var result) -> {
-                    return Optional.of(new Outcome(result, String.join(", ", failures)));
+                    if (!result.equals(WalkResult.SUCCESS) && priority != AgentPriority.CLEANUP) {
+                        failures.report(operation);
+                    }
+                    return Optional.of(new Outcome(result, failures.text()));
                 }
             }
         }
