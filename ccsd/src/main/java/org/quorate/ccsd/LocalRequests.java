@@ -94,6 +94,8 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         if (request instanceof InternalRequest.ProbesQuery(long limit)) {
             session.replyInternal(id, new InternalReply.Probes(probes(session.caller(), limit).stream()
                     .map(one -> session.caller().root() ? one : one.with(Withheld.from(one.readiness()))).toList()));
+        } else if (request instanceof InternalRequest.TestDraft draft && session.caller().root()) {
+            session.replyInternal(id, loop.status().testDraft(members(), draft));
         } else if (!(request instanceof InternalRequest.TestFencing)) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {

@@ -47,6 +47,10 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
     public void receivedInternal(Session<CcsPeerReply, CcsEvent> session, long id, InternalRequest request) {
         if (request instanceof InternalRequest.OwnProbesQuery(long limit)) {
             session.replyInternal(id, loop.status().ownProbes(limit));
+        } else if (request instanceof InternalRequest.TestDraft draft) {
+            if (!refusedAsUnknown(session, id)) {
+                session.replyInternal(id, loop.status().testOwnDraft(draft));
+            }
         } else if (!(request instanceof InternalRequest.TestFencing)) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (!refusedAsUnknown(session, id)) {

@@ -3,6 +3,7 @@ package org.quorate.whatif;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -14,8 +15,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
  *
  * @param draft the bytes of a cluster.conf that is applied first; empty for none
  * @param steps are taken one after the other
+ * @param lacking by service, the nodes that lack something which the draft needs for it
  */
-public record Plan(byte[] draft, List<Step> steps) {
+public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lacking) {
     /** In a step, the node that predicts. No node has this name. */
     public static final String HERE = ".";
 
@@ -123,6 +125,12 @@ public record Plan(byte[] draft, List<Step> steps) {
     public Plan {
         draft = draft == null ? new byte[0] : draft;
         steps = List.copyOf(steps);
+        lacking = lacking == null ? Map.of() : lacking;
+    }
+
+    /** A plan whose draft was not tested on the nodes. */
+    public Plan(byte[] draft, List<Step> steps) {
+        this(draft, steps, Map.of());
     }
 
     /** An update of cluster.conf. */

@@ -29,6 +29,7 @@ import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Protocol;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftTest;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -60,6 +61,10 @@ final class OwnReadiness {
 
     void prepare(ClusterConfig config) {
         agents.prepare(config.root());
+    }
+
+    DraftTest ofDraft(ClusterConfig active, ClusterConfig draft) {
+        return new DraftReadiness(paths, node, programs, agents).of(active, draft);
     }
 
     /** The next query gets the answers, or learns that they are late. */

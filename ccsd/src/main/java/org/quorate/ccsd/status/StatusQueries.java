@@ -15,8 +15,11 @@ import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftTest;
+import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.MemberProbes;
@@ -163,6 +166,33 @@ public final class StatusQueries {
     /** This node's part of that. */
     public InternalReply.Untested testOwnFencing() {
         return testFencing(List.of(self));
+    }
+
+    /** Has the members test a draft, all at once. */
+    public InternalReply.DraftTests testDraft(List<String> members, InternalRequest.TestDraft request) {
+        var limit = DraftReadiness.LIMIT.plusSeconds(10);
+        var round = new TimedRound(limit);
+        var answers = new LinkedHashMap<String, Future<List<DraftTest>>>();
+        members.forEach(node -> answers.put(node, round.start(() ->
+                node.equals(self) ? testOwnDraft(request).members() : draftTestsOf(node, request, limit))));
+        return new InternalReply.DraftTests(members.stream().flatMap(node -> round.result(answers.get(node))
+                .orElse(List.of(DraftTest.none(node, "its ccsd does not answer"))).stream()).toList());
+    }
+
+    /** This node's part of that. */
+    public InternalReply.DraftTests testOwnDraft(InternalRequest.TestDraft request) {
+        return new InternalReply.DraftTests(List.of(ClusterConfig.read(request.document()).toStart().config()
+                .map(draft -> own.ofDraft(active.get().config(), draft))
+                .orElse(DraftTest.none(self, "the draft has errors"))));
+    }
+
+    private List<DraftTest> draftTestsOf(String node, InternalRequest request, Duration limit) throws IOException {
+        try {
+            return ((InternalReply.DraftTests) peers.ask(node, request, limit)).members();
+        } catch (RefusedException refused) {
+            return refused.refused().code().equals(InternalProtocol.UNKNOWN.code()) ? List.of()
+                    : List.of(DraftTest.none(node, refused.getMessage()));
+        }
     }
 
     /** Without the digests, by which a user could test guesses of a password. */

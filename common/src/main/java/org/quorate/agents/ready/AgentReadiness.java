@@ -2,6 +2,7 @@ package org.quorate.agents.ready;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import org.quorate.wire.internal.Obstacle;
 
 /**
  * Asks a node's resource agents whether it has what their starts need. It keeps the answers for one cluster.conf at a
- * time, so a draft needs an instance of its own. Any thread may ask.
+ * time. Any thread may ask.
  */
 public final class AgentReadiness {
     /** For one call of an agent. */
@@ -42,6 +43,9 @@ public final class AgentReadiness {
         /** Not even the questions are known. */
         public static final Report LATE = new Report(Inspection.NONE, "its agents were not asked in time");
     }
+
+    /** The reports for the active file and for a draft. */
+    public record Comparison(Report active, Report draft) {}
 
     /** For the agents below these paths, and the services that this node may run. */
     public AgentReadiness(Paths paths, String node) {
@@ -73,6 +77,26 @@ public final class AgentReadiness {
         return plan.map(this::report).orElse(Report.LATE);
     }
 
+    /**
+     * The answers for a draft, and those for the active file that it is compared with. Only the questions that are new,
+     * or have a finding, are asked. This can hang with a file system, and only root may cause it.
+     */
+    public Comparison ofDraft(Element active, Element draft, Duration limit) throws InterruptedException {
+        var deadline = QuestionQueue.now().plus(limit);
+        var old = new QuestionPlanner(active, paths, traits).plan(node);
+        var next = new QuestionPlanner(draft, paths, traits).plan(node);
+        var oldUses = new HashSet<>(old.uses());
+        var open = new QuestionPlan(next.uses().stream().filter(use -> !oldUses.contains(use)
+                || !queue.answer(use.question()).lines().isEmpty()).toList(), next.mounts());
+        var own = new QuestionQueue(new QuestionProcesses(AGENT_LIMIT));
+        own.submit(open, QuestionQueue.Choice.ALL);
+        own.awaitFresh(deadline);
+        var comparison = new Comparison(report(old), report(open, own));
+        // Nobody waits for the questions that have not begun.
+        own.submit(new QuestionPlan(List.of(), ""), QuestionQueue.Choice.ALL);
+        return comparison;
+    }
+
     private Optional<QuestionPlan> plan(Element cluster, QuestionQueue.Choice choice, Moment deadline)
             throws InterruptedException {
         if (!planning.tryAcquire(QuestionQueue.now().until(deadline).toNanos(), TimeUnit.NANOSECONDS)) {
@@ -102,12 +126,16 @@ public final class AgentReadiness {
     }
 
     private Report report(QuestionPlan plan) {
+        return report(plan, queue);
+    }
+
+    private static Report report(QuestionPlan plan, QuestionQueue answers) {
         var lacks = new LinkedHashSet<Finding>();
         var atBoot = new LinkedHashSet<Finding>();
         var obstacles = new LinkedHashSet<Obstacle>();
         var untested = new ArrayList<String>();
         for (var use : plan.uses()) {
-            var answer = queue.answer(use.question());
+            var answer = answers.answer(use.question());
             answer.findings("boot").forEach(file -> atBoot.add(new Finding(use.service(), file)));
             if (use.mayRunHere()) {
                 answer.findings("lacks").forEach(what -> lacks.add(new Finding(use.service(), what)));

@@ -125,4 +125,9 @@ public record ServiceSettings(String name, Element use, Element definition) {
                         : words(names).stream().map(bare -> "service:" + bare))
                 .distinct().toList();
     }
+
+    /** A value of {@code autostart} as rgmanager reads it: only "no" and a leading number of zero turn it off. */
+    public static boolean autostarts(String value) {
+        return !value.equalsIgnoreCase("no") && !value.matches("0+([^0-9].*)?");
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
@@ -88,8 +89,9 @@ final class ParameterRules {
             }
             case ValueType.Words(List<String> words) -> {
                 if (words.stream().noneMatch(value::equalsIgnoreCase)) {
-                    wrong(resource, "enum", rule.name(), value, Spelling.either(words), rule.preset()
-                            .map(preset -> "it is treated as " + preset).orElse("it is ignored"));
+                    wrong(resource, "enum", rule.name(), value, Spelling.either(words), problems.near(value, words)
+                            .or(() -> rule.preset().map(preset -> "it is treated as " + preset))
+                            .orElse("it is ignored"));
                 }
             }
             case ValueType.Time _ -> time(resource, rule.name(), value);
@@ -105,8 +107,7 @@ final class ParameterRules {
 
     private void autostart(Element service, String value) {
         if (!value.equals("0") && !value.equals("1")) {
-            // As rgmanager reads it: only "no" and a leading number of zero turn it off.
-            boolean on = !value.equalsIgnoreCase("no") && !value.matches("0+([^0-9].*)?");
+            boolean on = ServiceSettings.autostarts(value);
             boolean meantOn = on && !Normalizer.normalize(value, Normalizer.Form.NFKC)
                     .matches("(?i)\\W*(0+|no|off|false)\\W*");
             problems.warning(service, "autostart-word", "autostart " + Problem.quoted(value) + " means "

@@ -3,6 +3,7 @@ package org.quorate.config.xml;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -17,6 +18,10 @@ import java.util.stream.Collectors;
 public record Problem(Location at, Severity severity, String what, String remedy, String code) {
     /** Longer values are cut when they are quoted. */
     private static final int LONGEST_QUOTE = 60;
+    /** The warnings about files that do what their authors mean. */
+    private static final Set<String> ADVICE = Set.of("legacy", "deprecated", "internal", "many-nodes", "many-services",
+            "votes-zero", "two-node-expected-missing", "fencedevice-name", "qdisk-absent", "qdisk-no-heuristic",
+            "ocf-pacemaker", "ocf-roles", "ocf-unique");
 
     /** Whether a file with such a finding can be used. */
     public enum Severity {
@@ -36,6 +41,11 @@ public record Problem(Location at, Severity severity, String what, String remedy
     /** Whether a file with this finding is refused. */
     public boolean isError() {
         return severity == Severity.ERROR;
+    }
+
+    /** Whether it is a warning that the author has probably meant something else. */
+    public boolean isMistake() {
+        return severity == Severity.WARNING && !ADVICE.contains(code);
     }
 
     /** {@code cluster.conf:41:7: error: what; remedy [code]}, always one line whatever stood in the file. */

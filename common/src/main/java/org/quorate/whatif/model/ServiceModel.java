@@ -20,9 +20,21 @@ public interface ServiceModel {
      * @param snapshot from a running rgmanager; without one, all nodes start
      * @param draft    is applied first
      * @param lacking  by service, the nodes that lack something that it needs
+     * @param lackingForDraft the same by the definitions of the draft, as far as it was tested
      */
     record Origin(ClusterConfig config, Optional<RgReply.Snapshot> snapshot, Optional<ClusterConfig> draft,
-            Map<String, List<String>> lacking) {}
+            Map<String, List<String>> lacking, Map<String, List<String>> lackingForDraft) {
+        /** One without a tested draft. */
+        public Origin(ClusterConfig config, Optional<RgReply.Snapshot> snapshot, Optional<ClusterConfig> draft,
+                Map<String, List<String>> lacking) {
+            this(config, snapshot, draft, lacking, Map.of());
+        }
+
+        /** The same with the results of the draft's tests. */
+        public Origin tested(Map<String, List<String>> found) {
+            return new Origin(config, snapshot, draft, lacking, found);
+        }
+    }
 
     /**
      * A failure or a clean leave of nodes, with what cmand and fenced make of it.

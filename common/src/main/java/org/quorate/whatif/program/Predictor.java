@@ -100,7 +100,7 @@ public final class Predictor {
 
     static Preview preview(Plan plan, ObservationReader reader) throws IOException, InterruptedException {
         var seen = reader.read(plan);
-        var origin = seen.origin();
+        var origin = seen.origin().tested(plan.lacking());
         var votes = origin.draft().flatMap(next -> provided(QuorumModel.class)
                 .running(origin.config(), seen.status().orElseThrow(), seen.records()).proposed(next))
                 .stream().toList();

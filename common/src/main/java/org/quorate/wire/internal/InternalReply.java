@@ -27,6 +27,13 @@ public sealed interface InternalReply {
     /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
     record Untested(Map<String, String> why) implements InternalReply {}
 
+    /** The tests of a draft. A member of release 0.4.0 is left out. */
+    record DraftTests(List<DraftTest> members) implements InternalReply {
+        public DraftTests {
+            members = List.copyOf(members);
+        }
+    }
+
     /** What rgmanager knows; nothing while the managers have not agreed. */
     record Facts(ServiceFacts facts) implements InternalReply {}
 

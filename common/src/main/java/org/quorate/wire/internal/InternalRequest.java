@@ -33,6 +33,9 @@ public sealed interface InternalRequest {
         }
     }
 
+    /** Asks ccsd for {@link InternalReply.DraftTests}: the local one for all members, another node's for its own. */
+    record TestDraft(byte[] document) implements InternalRequest {}
+
     /** Asks rgmanager for {@link InternalReply.Facts}. */
     record FactsQuery() implements InternalRequest {}
 

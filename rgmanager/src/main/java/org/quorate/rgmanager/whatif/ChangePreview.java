@@ -43,14 +43,14 @@ public final class ChangePreview {
     private boolean fails;
 
     private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, OldDefinitions kept,
-            ServiceConfiguration next, Map<String, List<String>> lacking) {
+            ServiceConfiguration next, KnownFailures known) {
         this.kept = kept;
         this.old = old;
         this.next = next;
         this.state = state.withoutRemoved(old, next);
         causes = ChangeCauses.between(old, next);
         changed = KnownFailures.changedBy(causes, next);
-        failures = new KnownFailures(lacking).without(changed);
+        failures = known.without(changed);
     }
 
     /**
@@ -68,6 +68,11 @@ public final class ChangePreview {
     /** The same where services have missed updates. Removed ones that the orders stop come last. */
     public static Preview of(ServiceConfiguration running, ManagerSnapshot state, OldDefinitions kept,
             Optional<ServiceConfiguration> draft, List<Plan.Step> orders, Map<String, List<String>> lacking) {
+        return of(running, state, kept, draft, orders, new KnownFailures(lacking));
+    }
+
+    static Preview of(ServiceConfiguration running, ManagerSnapshot state, OldDefinitions kept,
+            Optional<ServiceConfiguration> draft, List<Plan.Step> orders, KnownFailures known) {
         for (var unit : state.outdated().entrySet()) {
             if (!kept.byUnit().containsKey(unit.getKey()) && orders.stream().anyMatch(order ->
                     order.action() == Plan.Action.APPLY_UPDATE
@@ -78,7 +83,7 @@ public final class ChangePreview {
         }
         var off = running.nodes().keySet().stream()
                 .filter(node -> orders.contains(new Plan.Step(Plan.Action.RELEASE, "", running.nameOf(node)))).toList();
-        var preview = new ChangePreview(running, state.withOff(off), kept, draft.orElse(running), lacking);
+        var preview = new ChangePreview(running, state.withOff(off), kept, draft.orElse(running), known);
         draft.ifPresent(_ -> preview.remarkOnDraft());
         var runs = IntStream.range(0, Timing.variations(running.services().size(), state.managers().size()))
                 .mapToObj(variation -> preview.rehearse(variation, draft.isPresent(), orders)).toList();
@@ -115,7 +120,11 @@ public final class ChangePreview {
                 .forEach(order -> cluster.agents().mend(ServiceName.parse(order.service())));
         orders.stream().map(order -> eventOf(order, next)).forEach(event -> {
             if (event instanceof ServicesEvent.Asked(_, RgRequest.Act act)) {
-                cluster.agents().mend(act.service(), act.target());
+                // Who starts a service that is down has presumably repaired it, even without naming a node.
+                boolean anywhere = act.target() == 0 && before.containsKey(act.service())
+                        && !before.get(act.service()).runs();
+                (anywhere ? old.nodes().keySet() : List.of(act.target()))
+                        .forEach(node -> cluster.agents().mend(act.service(), node));
             }
         });
         failures.plantIn(cluster);
@@ -145,8 +154,11 @@ public final class ChangePreview {
     }
 
     private void give(Plan.Step order, Rehearsal cluster) {
-        if (cluster.order(eventOf(order, next)).orElse(null) instanceof RgReply.Ended ended
-                && ended.result() != ServiceResult.SUCCESS) {
+        var reply = cluster.order(eventOf(order, next)).orElse(null);
+        if (reply instanceof RgReply.Ended ended && missesItsNode(order, ended)) {
+            fails = true;
+            remarks.add(order.service() + " would not start on " + order.node());
+        } else if (reply instanceof RgReply.Ended ended && ended.result() != ServiceResult.SUCCESS) {
             fails |= ended.result().exitStatus() != 0;
             remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "
                     + (ended.why().isEmpty() ? ended.result().text() : ended.why()));
@@ -160,6 +172,12 @@ public final class ChangePreview {
                 && settled.result() == ServiceResult.WARNING) {
             remarks.add(settled.why());
         }
+    }
+
+    /** To RHCS, a move has succeeded on any other node. */
+    private boolean missesItsNode(Plan.Step order, RgReply.Ended ended) {
+        return order.action() == Plan.Action.RELOCATE && !order.node().isEmpty() && ended.owner() != 0
+                && ended.result() == ServiceResult.SUCCESS && !next.nameOf(ended.owner()).equals(order.node());
     }
 
     private static ServicesEvent eventOf(Plan.Step step, ServiceConfiguration configuration) {

@@ -44,7 +44,8 @@ public final class InstalledServiceModel implements ServiceModel {
         var history = history(state, paths);
         var rules = rules(origin, history, paths);
         return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state, old(state, history, rules),
-                origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), orders, origin.lacking());
+                origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), orders,
+                new KnownFailures(origin.lacking(), origin.lackingForDraft()));
     }
 
     private static ManagerSnapshot state(Origin origin) throws IOException {

@@ -14,13 +14,19 @@ import org.quorate.whatif.Remark;
  * The starts that the members' probes expect to fail.
  *
  * @param lacking by service, the names of the nodes that lack something that it needs
+ * @param ofDraft the same by the definitions of a draft
  */
-record KnownFailures(Map<String, List<String>> lacking) {
-    /** Without the services that a draft changes, since it may be their repair. */
+record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>> ofDraft) {
+    KnownFailures(Map<String, List<String>> lacking) {
+        this(lacking, Map.of());
+    }
+
+    /** Of the services that a draft changes, only its own tests count, since it may be their repair. */
     KnownFailures without(Collection<ServiceName> changed) {
         var left = new TreeMap<>(lacking);
         changed.forEach(service -> left.remove(service.text()));
-        return new KnownFailures(left);
+        left.putAll(ofDraft);
+        return new KnownFailures(left, ofDraft);
     }
 
     /** The services of which a draft changes a resource. */
@@ -41,7 +47,7 @@ record KnownFailures(Map<String, List<String>> lacking) {
     String detail(ServiceName service, Position end) {
         return end.obstacle().equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text())
                 ? "something that it needs is missing on " + String.join(", ", lacking.get(service.text()))
-                        + "; quorate check says what"
+                        + (ofDraft.containsKey(service.text()) ? "" : "; quorate check says what")
                 : end.detail();
     }
 }

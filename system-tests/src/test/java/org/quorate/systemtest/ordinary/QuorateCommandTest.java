@@ -74,6 +74,34 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void aTypingMistakeTakesNothingDown() {
+        var server = NodeFiles.server(owner());
+
+        assertThat(exits(4, "quorate service add shop script name=x file=/etc/init.d/jbo"))
+                .contains("node3 has no script /etc/init.d/jbo", "service:shop would not run afterwards");
+        assertThat(exits(4, "quorate service set shop " + Layout.ADDRESS + " address=192.186.110.100"))
+                .contains("service:shop would not run afterwards");
+        assertThat(exits(4, "quorate service set shop max_restars=2 recovery=relocat"))
+                .contains("did you mean \"max_restarts\"?", "did you mean \"relocate\"?");
+
+        assertThat(NodeFiles.server(owner())).isEqualTo(server);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aFailedStartEndsItsOwnCommandAndNoOther() {
+        cluster.nodes().forEach(node -> sh(node, """
+                printf '#!/bin/sh\\n[ $1 = stop ] || { echo no licence; exit 1; }' > /etc/bad; chmod +x /etc/bad"""));
+
+        assertThat(exits(1, "quorate service add shop script name=bad file=/etc/bad --undo-on-failure"))
+                .contains("no licence", "the change was undone");
+        assertThat(cluster.owner()).isPresent();
+        assertThat(exits(1, "quorate service add test script file=/etc/bad"))
+                .contains("no licence", "run: quorate config rollback ");
+        exits(0, "quorate service set shop recovery=relocate && quorate service restart shop");
+    }
+
+    @Test
     void aTemplateKeepsANodeDrainedAndIsAppliedOnce() {
         Blade drained = owner();
         String node = "node" + drained.number();

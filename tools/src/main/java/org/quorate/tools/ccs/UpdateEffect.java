@@ -21,8 +21,13 @@ import org.quorate.whatif.Preview;
 public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
     /** For a dry run. */
     public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
-        return of(paths, current, next, _ -> new PredictorProcess(paths, PredictorProcess.PATIENT)
-                .preview(Plan.update(next)));
+        return of(paths, current, Plan.update(next));
+    }
+
+    /** The same for a plan with a draft. */
+    public static UpdateEffect of(Paths paths, byte[] current, Plan plan) {
+        return of(paths, current, plan.draft(),
+                _ -> new PredictorProcess(paths, PredictorProcess.PATIENT).preview(plan));
     }
 
     /** For an update that goes ahead in any case, and should not wait for a prediction that can tell nothing. */

@@ -1,5 +1,6 @@
 package org.quorate.tools.ccs;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -7,7 +8,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.Element;
 
 /** How much of a running cluster an update can concern, by the two files alone. */
-enum UpdateScope {
+public enum UpdateScope {
     /** No service and no vote. */
     NOTHING,
     /** It only appends services that have no rules about others. Ties of the running ones may still concern them. */
@@ -19,8 +20,7 @@ enum UpdateScope {
             Set.of("name", "domain", "autostart", "recovery", "max_restarts", "restart_expire_time");
 
     static UpdateScope of(ClusterConfig now, ClusterConfig next) {
-        if (!OF_VOTES.stream().allMatch(section -> contents(now.root().children(section))
-                .equals(contents(next.root().children(section))))) {
+        if (changes(now.root(), next.root(), OF_VOTES)) {
             return ANYTHING;
         }
         var before = now.root().children("rm").toList();
@@ -30,6 +30,11 @@ enum UpdateScope {
         }
         return before.size() == 1 && after.size() == 1 && appendsPlainServices(before.getFirst(), after.getFirst())
                 ? PLAIN_ADDITIONS : ANYTHING;
+    }
+
+    /** Whether two files differ in more than the layout of these sections. */
+    public static boolean changes(Element now, Element next, Collection<String> sections) {
+        return !sections.stream().allMatch(one -> contents(now.children(one)).equals(contents(next.children(one))));
     }
 
     /** Of two services that claim one resource, the earlier keeps it. So the new ones must come last. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -51,9 +52,21 @@ public record SettleWait(Duration limit) {
 
     /** Waits as {@link OrderClient#awaitSettled} does, and says meanwhile what is going on. */
     public RgReply.Ended await(Paths paths, String program, PrintStream err) throws IOException {
+        return reporting(paths, program, err, (client, waiting) -> client.awaitSettled(limit, waiting));
+    }
+
+    /** One of the waits of {@link OrderClient}. */
+    @FunctionalInterface
+    public interface Call {
+        /** Tells {@code waiting} what is still going on. */
+        RgReply.Ended await(OrderClient client, Consumer<String> waiting) throws IOException, RefusedException;
+    }
+
+    /** Waits, and says meanwhile what is going on. */
+    public static RgReply.Ended reporting(Paths paths, String program, PrintStream err, Call call) throws IOException {
         var reason = new AtomicReference<>("");
         try (var _ = WaitReporter.start(program, err, reason::get)) {
-            return new OrderClient(paths, program).awaitSettled(limit, reason::set);
+            return call.await(new OrderClient(paths, program), reason::set);
         } catch (RefusedException tooOld) {
             return new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
         } catch (IOException missing) {

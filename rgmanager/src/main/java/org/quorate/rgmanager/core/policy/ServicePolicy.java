@@ -32,7 +32,7 @@ public record ServicePolicy(Optional<String> domain, boolean autostart, boolean 
         boolean migrates = root.children().isEmpty() && service.action("migrate", 0).isPresent();
         return new ServicePolicy(
                 service.property("domain"),
-                service.property("autostart").map(ServicePolicy::on).orElse(true),
+                service.property("autostart").map(ServiceSettings::autostarts).orElse(true),
                 service.property("exclusive").map(LeadingNumber::isPositiveOrYes).orElse(false),
                 service.property("recovery").orElse("restart"),
                 DependList.of(service.property("depend").orElse("")).stream().map(ServiceName::parse).toList(),
@@ -60,11 +60,5 @@ public record ServicePolicy(Optional<String> domain, boolean autostart, boolean 
     /** Whether it is left to the administrator after any failure. */
     public boolean waitsAfterFailure() {
         return recovery.equalsIgnoreCase("disable");
-    }
-
-    private static boolean on(String autostart) {
-        boolean zero = !autostart.isEmpty() && Character.isDigit(autostart.charAt(0))
-                && LeadingNumber.of(autostart) == 0;
-        return !autostart.equalsIgnoreCase("no") && !zero;
     }
 }

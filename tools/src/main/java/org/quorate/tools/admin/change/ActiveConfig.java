@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.ccs.CcsClient;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.ClusterFile;
@@ -72,7 +74,14 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
     /** The effect of orders, as the daemons' own rules predict it. */
     public Effect effectOf(List<Plan.Step> orders) {
         return new Probing(paths).before(orders)
+                .touching(orders.stream().map(this::subjectOf).reduce(Touched.NOTHING, Touched::and))
                 .and(Effect.of(predictor().preview(new Plan(new byte[0], orders)), config));
+    }
+
+    private Touched subjectOf(Plan.Step order) {
+        return order.service().isEmpty() ? Touched.ofNodes(config.nodes().stream()
+                .filter(node -> List.of("", node.name()).contains(order.node())).map(NodeConfig::id).toList())
+                : Touched.ofServices(List.of(ServiceName.parse(order.service())));
     }
 
     /** The orders as one change, which gives them in turn. */

@@ -6,9 +6,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
+import org.quorate.time.Clock;
 import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.cli.Table;
 import org.quorate.tools.service.SettleWait;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,11 +29,14 @@ public final class ChangeOptions {
     @Option(names = "--json", description = "Print the effect and the outcome as JSON.")
     private boolean json;
 
-    @Option(names = "--no-wait", description = "Do not wait until the cluster has settled.")
+    @Option(names = "--no-wait", description = "Do not wait until the services have passed a check.")
     private boolean noWait;
 
     @Option(names = "--timeout", paramLabel = "TIME", description = "The limit of that wait; 10m by default.")
     private Optional<String> timeout = Optional.empty();
+
+    @Option(names = "--undo-on-failure", description = "Take the change back if a service fails, or at that limit.")
+    private boolean undoes;
 
     /** Makes the change, or says why it cannot. */
     @FunctionalInterface
@@ -69,17 +73,19 @@ public final class ChangeOptions {
     public int run(Planner planner) throws IOException, InterruptedException {
         var wait = settleWait();
         var paths = Paths.ofSystem();
+        if (undoes && noWait) {
+            throw new WrongInput("'--undo-on-failure' has to wait for the result; leave out '--no-wait'");
+        }
         var change = planner.plan(paths);
-        var end = new ChangeRun(dryRun, force, progress()).run(change, noWait ? Optional.empty() : Optional.of(() -> {
-            var ended = wait.await(paths, ActiveConfig.PROGRAM, System.err);
-            return new ChangeRun.End(ended.result() == ServiceResult.SUCCESS ? ChangeRun.Result.DONE
-                    : ChangeRun.Result.UNSETTLED,
-                    wait.inWords(ended.result()) + (ended.why().isEmpty() ? "." : ": " + ended.why()));
-        }));
+        if (undoes && change.changes() && change.undo().isEmpty()) {
+            progress().println("Note: this change cannot be undone by one command.");
+        }
+        var end = new ChangeRun(dryRun, force, undoes, paths, progress()).run(change, noWait ? Optional.empty()
+                : Optional.of(touched -> new ChangeWatch(paths, wait, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() == 0) {
             progress().println(end.message());
         } else {
-            spec.commandLine().getErr().println(spec.qualifiedName() + ": " + end.message());
+            spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Table.printable(end.message()));
         }
         if (json) {
             spec.commandLine().getOut().print(end.json(change));

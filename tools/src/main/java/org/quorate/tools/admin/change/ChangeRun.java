@@ -2,18 +2,27 @@ package org.quorate.tools.admin.change;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import org.quorate.api.rgmanager.Touched;
+import org.quorate.system.Paths;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
 
-/** One change on its course: its effect is printed, it is refused or carried out, and the cluster settles. */
-record ChangeRun(boolean dryRun, boolean force, PrintWriter progress) {
-    /** How a run has ended. A failure is an {@link IOException} instead. */
+/**
+ * One change on its course: its effect is printed, it is refused or carried out, and the services that it touches
+ * settle or fail.
+ */
+record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, PrintWriter progress) {
+    /** How a run has ended. Any failure but that of a service is an {@link IOException} instead. */
     enum Result {
         DONE(0),
         UNCHANGED(0),
         PREDICTED(0),
+        FAILED(1),
+        UNDONE(1),
         REFUSED(4),
         UNSETTLED(5);
 
@@ -31,37 +40,74 @@ record ChangeRun(boolean dryRun, boolean force, PrintWriter progress) {
     record End(Result result, String message) {
         String json(PlannedChange change) {
             var effect = change.effect();
+            boolean changed = change.changes() && result != Result.REFUSED && result != Result.UNDONE;
             return JsonText.of(JsonText.object("result", result.name().toLowerCase(Locale.ROOT),
-                    "changed", change.changes() && result != Result.REFUSED, "message", message,
+                    "changed", changed, "message", message,
                     "notes", effect.notes(), "services", effect.services().stream().map(one -> JsonText.object(
                             "name", one.name(), "interrupted", one.interrupted(), "stranded", one.stranded(),
                             "lines", one.lines())).toList(),
-                    "needsForce", effect.objections()));
+                    "needsForce", effect.objections(),
+                    "undo", change.undo().filter(_ -> changed).map(PlannedChange.Undo::words).orElse(List.of())));
         }
     }
 
-    /** Waits until the cluster has settled. */
-    @FunctionalInterface
-    interface Wait {
+    /** The services of one change, from its beginning. */
+    interface Watch {
+        /** Waits until they have passed a check, or one has failed. */
         End await() throws IOException;
+
+        /** The agent's error if one has failed by now. */
+        Optional<String> failure();
     }
 
-    End run(PlannedChange change, Optional<Wait> wait) throws IOException, InterruptedException {
+    /** Without {@code watching}, the run does not wait. */
+    End run(PlannedChange change, Optional<Function<Touched, Watch>> watching)
+            throws IOException, InterruptedException {
         var effect = change.effect();
         (change.changes() ? effect.lines() : effect.notes()).forEach(line -> progress.println(Table.printable(line)));
         if (!force && !effect.objections().isEmpty()) {
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
                     + ". Add --force to go ahead");
         }
-        if (dryRun && effect.fails()) {
-            throw new IOException("nothing was changed, and without --dry-run the order would fail");
+        if (effect.fails() && (dryRun || !force)) {
+            throw new IOException("nothing was changed, because it would fail. " + String.join(" ", effect.notes()));
         }
-        if (!dryRun) {
-            change.action().run(progress);
-        }
-        if (dryRun || !change.changes()) {
+        if (dryRun) {
             return new End(change.changes() ? Result.PREDICTED : Result.UNCHANGED, "Nothing was changed.");
         }
-        return change.settles() && wait.isPresent() ? wait.get().await() : new End(Result.DONE, "Done.");
+        var end = carryOut(change, watching.filter(_ -> change.settles()).map(one -> one.apply(effect.touched())));
+        if (end.result().exitStatus() == 0 || change.undo().isEmpty()) {
+            return end;
+        }
+        return undoes ? undo(change.undo().get(), end, watching)
+                : new End(end.result(), end.message() + "; to undo the change, run: " + change.undo().get().command());
+    }
+
+    private End carryOut(PlannedChange change, Optional<Watch> watch) throws IOException, InterruptedException {
+        try {
+            change.action().run(progress);
+        } catch (IOException failed) {
+            return new End(Result.FAILED, watch.flatMap(Watch::failure).orElseThrow(() -> failed));
+        }
+        if (!change.changes()) {
+            return new End(Result.UNCHANGED, "Nothing was changed.");
+        }
+        return watch.isPresent() ? watch.get().await() : new End(Result.DONE, "Done.");
+    }
+
+    /** The way back needs no {@code --force}: it may bring back warnings that the cluster had before. */
+    private End undo(PlannedChange.Undo undo, End failure, Optional<Function<Touched, Watch>> watching)
+            throws InterruptedException {
+        progress.println("Undoing the change: " + undo.command());
+        End end;
+        try {
+            var back = undo.planner().plan(paths);
+            end = new ChangeRun(false, true, false, paths, progress)
+                    .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action()), watching);
+        } catch (IOException failed) {
+            end = new End(Result.FAILED, failed.getMessage());
+        }
+        return end.result().exitStatus() == 0 ? new End(Result.UNDONE, failure.message() + "; the change was undone")
+                : new End(Result.FAILED, failure.message() + "; the undoing has failed too: " + end.message());
     }
 }

@@ -13,10 +13,10 @@ import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
+import org.quorate.system.Paths;
 import org.quorate.tools.ccs.ChangedSettings;
 import org.quorate.tools.ccs.CmanVersion;
 import org.quorate.tools.ccs.Login;
-import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.service.BusyServices;
 import org.quorate.wire.RefusedException;
 
@@ -39,10 +39,17 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
                     + ", which has this content.");
         }
         var effect = ofFile();
-        var predicted = UpdateEffect.of(active.paths(), active.draft().bytes(), next());
-        effect = effect.and(ofMembers()).and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
-                .and(Effect.of(predicted.preview(), active.config()));
-        return PlannedChange.of(effect, progress -> apply(!predicted.dangers().isEmpty(), progress));
+        var judged = new DraftEffect(active, next()).judge(List.of());
+        return PlannedChange.of(effect.and(judged.effect()), progress -> apply(judged.dangerous(), progress))
+                .undoneBy(this::wayBack, "config", "rollback", Integer.toString(active.config().version()));
+    }
+
+    private PlannedChange wayBack(Paths paths) throws IOException {
+        var now = ActiveConfig.read(paths);
+        if (!new ConfigChange(now, draft, how).isActive()) {
+            throw new IOException("somebody has applied version " + now.config().version() + " meanwhile");
+        }
+        return new ConfigChange(now, active.draft(), "rollback to version " + active.config().version()).plan();
     }
 
     /** Whether the draft differs from the active file in no more than its version. */
@@ -74,11 +81,19 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         var notes = new ArrayList<>(List.of("cluster.conf gets version " + (active.config().version() + 1)
                 + (settings.isEmpty() ? ", with the same settings." : ":")));
         settings.forEach(line -> notes.add("  " + line));
-        Problem.added(FileFindings.of(ClusterFile.parse(before), paths).problems(), problems).stream()
-                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
-                .forEach(problem -> notes.add(file.isPresent() ? inWords(problem) : "Warning: " + inWords(problem)));
-        return new Effect(notes, List.of(), hasOtherEdit() ? List.of(paths.clusterConf() + " has changes that were"
-                + " never applied, and would lose them; 'ccs_tool diff active disk' shows them") : List.of());
+        var risks = new ArrayList<String>();
+        for (var problem : Problem.added(FileFindings.of(ClusterFile.parse(before), paths).problems(), problems)) {
+            if (problem.isMistake()) {
+                risks.add(inWords(problem));
+            } else if (problem.severity() == Problem.Severity.WARNING) {
+                notes.add(file.isPresent() ? inWords(problem) : "Warning: " + inWords(problem));
+            }
+        }
+        if (hasOtherEdit()) {
+            risks.add(paths.clusterConf() + " has changes that were never applied, and would lose them;"
+                    + " 'ccs_tool diff active disk' shows them");
+        }
+        return new Effect(notes, List.of(), risks);
     }
 
     /** The place means nothing in a file that the user has not seen. */
@@ -92,23 +107,6 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         return Files.exists(conf) && !Arrays.equals(ClusterFile.bytes(conf), active.draft().bytes())
                 && !(file.isPresent() && Files.exists(Path.of(file.get()))
                         && Files.isSameFile(conf, Path.of(file.get())));
-    }
-
-    private Effect ofMembers() throws IOException {
-        try (var ccsd = ActiveConfig.connect(active.paths())) {
-            var effect = Effect.NONE;
-            for (var verdict : ccsd.rehearse(next()).verdicts()) {
-                if (!verdict.refusal().isEmpty()) {
-                    throw new IOException(verdict.node() + " would refuse the update: " + verdict.refusal());
-                }
-                for (String lack : verdict.lacks()) {
-                    effect = effect.noting("Warning: " + verdict.node() + " has no " + lack);
-                }
-            }
-            return effect;
-        } catch (RefusedException refused) {
-            throw new IOException(refused.getMessage(), refused);
-        }
     }
 
     /**

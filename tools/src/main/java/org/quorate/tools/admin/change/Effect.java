@@ -5,6 +5,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.cli.ShortList;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
@@ -21,8 +23,9 @@ import org.quorate.whatif.Supervision;
  * @param services those that it touches
  * @param risks    the reasons, other than a stranded service, for which it needs {@code --force}
  * @param fails    whether rgmanager would not carry it out; a note says why
+ * @param others   what it concerns beside those services, such as one that should move and cannot
  */
-public record Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
+public record Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails, Touched others) {
     /** No effect. */
     public static final Effect NONE = new Effect(List.of(), List.of(), List.of());
 
@@ -38,6 +41,11 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         notes = List.copyOf(notes);
         services = List.copyOf(services);
         risks = List.copyOf(risks);
+    }
+
+    /** That of a change which concerns no other services. */
+    public Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
+        this(notes, services, risks, fails, Touched.NOTHING);
     }
 
     /** That of a change which would be carried out. */
@@ -90,7 +98,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
 
     /** That of a change which could not be rehearsed. It might strand a service. */
     public static Effect unknown(String why) {
-        return NONE.risking("the effect on the services is unknown, because " + why);
+        return NONE.risking("the effect on the services is unknown, because " + why).touching(Touched.ALL);
     }
 
     /** The same with one more note. */
@@ -103,17 +111,28 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         return and(new Effect(List.of(), List.of(), List.of(line)));
     }
 
+    /** The same if the change concerns these too. */
+    public Effect touching(Touched more) {
+        return new Effect(notes, services, risks, fails, others.and(more));
+    }
+
+    /** All that the command has to wait for. */
+    Touched touched() {
+        return others.and(Touched.ofServices(services.stream().map(one -> ServiceName.parse(one.name())).toList()));
+    }
+
     /** This, and then the other. */
     public Effect and(Effect other) {
         return new Effect(Stream.concat(notes.stream(), other.notes.stream()).toList(),
                 Stream.concat(services.stream(), other.services.stream()).toList(),
-                Stream.concat(risks.stream(), other.risks.stream()).toList(), fails || other.fails);
+                Stream.concat(risks.stream(), other.risks.stream()).toList(), fails || other.fails,
+                others.and(other.others));
     }
 
     /** The same for a user who has asked that these services stop. */
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
-                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, fails);
+                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, fails, others);
     }
 
     /** All reasons for which the change needs {@code --force}. */

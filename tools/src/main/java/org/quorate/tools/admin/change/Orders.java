@@ -17,6 +17,7 @@ import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.OrderFacts;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** Requests and orders to this node's rgmanager. One that does not succeed is an {@link IOException}. */
 public record Orders(Paths paths, ClusterConfig config) {
@@ -74,10 +75,14 @@ public record Orders(Paths paths, ClusterConfig config) {
 
     /** The orders that stand, and what pauses have left undone. */
     public OrderFacts standing() throws IOException {
+        return facts().orders();
+    }
+
+    ServiceFacts facts() throws IOException {
         try {
             return new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)
                     .ask(new InternalRequest.FactsQuery(), ActiveConfig.DAEMON_LIMIT)
-                    .map(reply -> ((InternalReply.Facts) reply).facts().orders()).orElse(OrderFacts.NONE);
+                    .map(reply -> ((InternalReply.Facts) reply).facts()).orElse(ServiceFacts.NONE);
         } catch (IOException | RefusedException missing) {
             throw silent(missing);
         }

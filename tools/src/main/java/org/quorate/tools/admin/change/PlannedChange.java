@@ -2,19 +2,42 @@ package org.quorate.tools.admin.change;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.tools.admin.remote.NodeShell;
 
 /**
  * A change that has been predicted, and not begun.
  *
  * @param changes whether the cluster is another afterwards
  * @param settles whether the local rgmanager can be asked afterwards if the cluster has settled
+ * @param undo    empty if no single command takes it back
  */
-public record PlannedChange(Effect effect, boolean changes, boolean settles, Action action) {
+public record PlannedChange(Effect effect, boolean changes, boolean settles, Action action, Optional<Undo> undo) {
     /** Carries a change out. */
     @FunctionalInterface
     public interface Action {
         /** Does it, and prints each step that it has taken. */
         void run(PrintWriter progress) throws IOException, InterruptedException;
+    }
+
+    /**
+     * The way back.
+     *
+     * @param words the command, without {@code quorate}
+     */
+    public record Undo(List<String> words, ChangeOptions.Planner planner) {
+        /** As an administrator types it. */
+        String command() {
+            return "quorate " + words.stream().map(word -> word.matches("[\\w.:@-]+") ? word : NodeShell.quoted(word))
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /** A change without a way back. */
+    public PlannedChange(Effect effect, boolean changes, boolean settles, Action action) {
+        this(effect, changes, settles, action, Optional.empty());
     }
 
     /** A change after which the command waits for the services. */
@@ -33,11 +56,16 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
                 progress -> {
                     action.run(progress);
                     next.action.run(progress);
-                });
+                }, changes && next.changes ? Optional.empty() : undo.or(next::undo));
     }
 
     /** The same with another prediction. */
     public PlannedChange with(Effect other) {
-        return new PlannedChange(other, changes, settles, action);
+        return new PlannedChange(other, changes, settles, action, undo);
+    }
+
+    /** The same with a way back. */
+    public PlannedChange undoneBy(ChangeOptions.Planner planner, String... words) {
+        return new PlannedChange(effect, changes, settles, action, Optional.of(new Undo(List.of(words), planner)));
     }
 }

@@ -26,6 +26,11 @@ public record Probing(Paths paths) {
         return effectOf(give(ALL));
     }
 
+    /** Probes the services that an update would start again. */
+    Effect beforeStarts(List<ServiceName> services) {
+        return effectOf(give(new ServiceOrder.Probe(services, false)));
+    }
+
     /** Probes what these orders would start. */
     Effect before(List<Plan.Step> orders) {
         var starts = orders.stream().filter(order -> order.action().mayStart()).toList();

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.config.xml.Problem;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
@@ -13,7 +14,6 @@ import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.PlannedChange;
-import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
@@ -37,9 +37,10 @@ final class NodeChanges {
 
     PlannedChange drain(String node, boolean drained) throws IOException {
         var draft = drafts.drained(node, drained);
-        var probed = new Probing(active.paths()).beforeMoves();
         var change = new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
-        return change.changes() ? change.with(change.effect().and(probed)) : change;
+        return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))))
+                .undoneBy(paths -> new NodeChanges(paths, steps).drain(node, !drained),
+                        "node", drained ? "resume" : "drain", node);
     }
 
     /** A node that cluster.conf has already gets the remaining steps. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.system.Paths;
 
 class ChangeRunTest {
     private static final Effect.Service DB = new Effect.Service("service:db", true, true, List.of("db stops"));
@@ -23,6 +24,9 @@ class ChangeRunTest {
             "unknown", Effect.unknown("rgmanager does not answer"));
 
     private final StringWriter out = new StringWriter();
+    private boolean undoes;
+    /** How many of the next waits end with a failed service. */
+    private int failures;
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -56,13 +60,40 @@ class ChangeRunTest {
     }
 
     @Test
-    void aDryRunFailsIfItsOrderWouldButOnlyRgmanagerRefusesTheRealOne() throws IOException, InterruptedException {
+    void anOrderThatWouldFailIsGivenOnlyByForce() throws IOException, InterruptedException {
         var effect = Effect.NONE.and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
         var change = PlannedChange.of(effect.meaningToStop(_ -> true), progress -> progress.println("acts"));
 
         assertThatIOException().isThrownBy(() -> run(true, false, change)).withMessageContaining("would fail");
+        assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessageContaining("it is frozen");
         assertThat(out.toString()).contains("it is frozen").doesNotContain("acts");
-        assertThat(run(false, false, change).result()).isEqualTo(ChangeRun.Result.DONE);
+        assertThat(run(false, true, change).result()).isEqualTo(ChangeRun.Result.DONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        # order fails | undo  | failures | result | message
+        false         | false | 1        | FAILED | error 1; to undo the change, run: quorate service stop 'my db'
+        true          | false | 1        | FAILED | error 1; to undo the change, run: quorate service stop 'my db'
+        false         | true  | 1        | UNDONE | error 1; the change was undone
+        false         | true  | 2        | FAILED | error 2; the undoing has failed too: error 1
+        """)
+    void aFailedServiceEndsTheRunWithTheWayBack(boolean orderFails, boolean undo, int failing, ChangeRun.Result result,
+            String message) throws IOException, InterruptedException {
+        undoes = undo;
+        failures = failing;
+        var change = PlannedChange.of(EFFECTS.get("meant"), _ -> {
+            if (orderFails) {
+                throw new IOException("Failure");
+            }
+        }).undoneBy(_ -> PlannedChange.of(EFFECTS.get("strands"), progress -> progress.println("goes back")),
+                "service", "stop", "my db");
+
+        var end = run(false, false, change);
+
+        assertThat(end).isEqualTo(new ChangeRun.End(result, message));
+        assertThat(out.toString().contains("goes back")).isEqualTo(undo);
+        assertThat(end.json(change).contains("\"my db\"")).isEqualTo(result == ChangeRun.Result.FAILED);
     }
 
     @Test
@@ -76,9 +107,19 @@ class ChangeRunTest {
     private ChangeRun.End run(boolean dryRun, boolean force, PlannedChange change)
             throws IOException, InterruptedException {
         var progress = new PrintWriter(out, true);
-        return new ChangeRun(dryRun, force, progress).run(change, Optional.of(() -> {
-            progress.println("waits");
-            return new ChangeRun.End(ChangeRun.Result.DONE, "settled");
+        var run = new ChangeRun(dryRun, force, undoes, Paths.ofSystem(), progress);
+        return run.run(change, Optional.of(_ -> new ChangeRun.Watch() {
+            @Override
+            public ChangeRun.End await() {
+                progress.println("waits");
+                return failure().map(error -> new ChangeRun.End(ChangeRun.Result.FAILED, error))
+                        .orElse(new ChangeRun.End(ChangeRun.Result.DONE, "settled"));
+            }
+
+            @Override
+            public Optional<String> failure() {
+                return failures == 0 ? Optional.empty() : Optional.of("error " + failures--);
+            }
         }));
     }
 }

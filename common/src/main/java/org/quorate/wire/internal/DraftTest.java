@@ -1,0 +1,29 @@
+package org.quorate.wire.internal;
+
+import java.util.List;
+
+/**
+ * The result of one member's readiness tests for a cluster.conf that is not in force.
+ *
+ * @param untested why some tests have no result; else empty
+ */
+public record DraftTest(String node, List<Fault> faults, String untested) {
+    /**
+     * Something that the verdict would warn of.
+     *
+     * @param service     empty if it concerns fencing
+     * @param line        for people; it names the node
+     * @param blocksStart whether the service could not start on this node
+     * @param isNew       whether the active cluster.conf does not have this fault
+     */
+    public record Fault(String service, String line, boolean blocksStart, boolean isNew) {}
+
+    public DraftTest {
+        faults = List.copyOf(faults);
+    }
+
+    /** A member that has tested nothing. */
+    public static DraftTest none(String node, String why) {
+        return new DraftTest(node, List.of(), why);
+    }
+}

@@ -1,0 +1,83 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.config.placement.ServiceSettings;
+import org.quorate.tools.ccs.UpdateEffect;
+import org.quorate.tools.ccs.UpdateScope;
+import org.quorate.whatif.Plan;
+import org.quorate.wire.RefusedException;
+
+/** The effect of a valid draft on the running cluster: the members test it, and the predictor uses their results. */
+record DraftEffect(ActiveConfig active, byte[] draft) {
+    private static final Set<ServiceChange.Kind> OPERATED =
+            EnumSet.of(ServiceChange.Kind.RESTARTED, ServiceChange.Kind.CHANGED, ServiceChange.Kind.STOPPED);
+
+    /**
+     * The judgement.
+     *
+     * @param dangerous whether ccsd takes the draft only if it is told to
+     */
+    record Judged(Effect effect, boolean dangerous) {}
+
+    Judged judge(List<Plan.Step> steps) throws IOException {
+        var next = new Draft(draft).names();
+        var lacks = rehearse();
+        // A node whose mounts hang must not hold up its own drain.
+        var faults = UpdateScope.changes(active.config().root(), next.root(), List.of("rm", "fencedevices"))
+                ? DraftFaults.ask(active.paths(), draft) : DraftFaults.NONE;
+        faults.added().forEach(fault -> lacks.remove(fault.line()));
+        var tested = new Effect(lacks.stream().map(line -> "Warning: " + line).toList(), List.of(), List.of())
+                .and(faults.effect(faults.added().isEmpty() ? _ -> false : disabledIn(next)::contains));
+
+        var plan = new Plan(draft, steps, faults.lacking());
+        var predicted = predict(plan);
+        var moving = predicted.preview().services().stream().filter(one -> OPERATED.contains(one.kind()))
+                .map(ServiceChange::service).toList();
+        if (!moving.isEmpty()) {
+            var seen = active.orders().facts().sightings();
+            tested = tested.and(new Probing(active.paths()).beforeStarts(moving));
+            predicted = seen.equals(active.orders().facts().sightings()) ? predicted : predict(plan);
+        }
+        return new Judged(tested.and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
+                .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty());
+    }
+
+    private UpdateEffect predict(Plan plan) {
+        return UpdateEffect.of(active.paths(), active.draft().bytes(), plan);
+    }
+
+    /** Asks whether all members would take the draft, and returns the programs that they miss for it. */
+    private Set<String> rehearse() throws IOException {
+        try (var ccsd = ActiveConfig.connect(active.paths())) {
+            var lines = new LinkedHashSet<String>();
+            for (var verdict : ccsd.rehearse(draft).verdicts()) {
+                if (!verdict.refusal().isEmpty()) {
+                    throw new IOException(verdict.node() + " would refuse the update: " + verdict.refusal());
+                }
+                verdict.lacks().forEach(lack -> lines.add(verdict.node() + " has no " + lack));
+            }
+            return lines;
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    /** The services that are disabled, or will be once they are added. */
+    private Set<String> disabledIn(Names next) throws IOException {
+        var status = active.status();
+        var disabled = ServiceSettings.allOf(next.root()).values().stream()
+                .filter(one -> !ServiceSettings.autostarts(one.definition().attribute("autostart", "1")))
+                .map(ServiceSettings::name).collect(Collectors.toCollection(HashSet::new));
+        status.services().forEach(one -> disabled.remove(one.name()));
+        status.services().stream().filter(one -> status.stateOf(one).equals("disabled"))
+                .forEach(one -> disabled.add(one.name()));
+        return disabled;
+    }
+}

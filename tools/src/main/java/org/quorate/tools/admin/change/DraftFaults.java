@@ -1,0 +1,60 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.system.Paths;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftTest;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+
+/** The results of the members' readiness tests for a draft. */
+record DraftFaults(List<DraftTest> members) {
+    static final DraftFaults NONE = new DraftFaults(List.of());
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** Has the members test a draft. The ccsd of release 0.4.0 cannot. */
+    static DraftFaults ask(Paths paths, byte[] draft) throws IOException {
+        try {
+            return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)
+                    .ask(new InternalRequest.TestDraft(draft), LIMIT)
+                    .map(reply -> new DraftFaults(((InternalReply.DraftTests) reply).members())).orElse(NONE);
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    /** By service, the nodes on which it could not start. */
+    Map<String, List<String>> lacking() {
+        var nodes = new TreeMap<String, List<String>>();
+        members.forEach(member -> member.faults().stream().filter(DraftTest.Fault::blocksStart)
+                .map(DraftTest.Fault::service).distinct()
+                .forEach(service -> nodes.computeIfAbsent(service, _ -> new ArrayList<>()).add(member.node())));
+        return nodes;
+    }
+
+    /** The faults that the draft brings. */
+    List<DraftTest.Fault> added() {
+        return members.stream().flatMap(member -> member.faults().stream()).filter(DraftTest.Fault::isNew).toList();
+    }
+
+    /** A new fault needs {@code --force}, unless it only concerns the start of a service that stays disabled. */
+    Effect effect(Predicate<String> staysDisabled) {
+        var harmless = added().stream().collect(Collectors.partitioningBy(
+                fault -> fault.blocksStart() && staysDisabled.test(fault.service()),
+                Collectors.mapping(DraftTest.Fault::line, Collectors.toCollection(LinkedHashSet::new))));
+        var untested = members.stream().filter(member -> !member.untested().isEmpty())
+                .map(member -> member.node() + " has not tested the change: " + member.untested());
+        return new Effect(harmless.get(true).stream().map(line -> "Warning: " + line).toList(), List.of(),
+                Stream.concat(harmless.get(false).stream(), untested).toList());
+    }
+}

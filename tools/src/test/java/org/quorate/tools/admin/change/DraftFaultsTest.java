@@ -1,0 +1,37 @@
+package org.quorate.tools.admin.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.wire.internal.DraftTest;
+
+class DraftFaultsTest {
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # blocks the start | new   | disabled | needs force | because
+        true               | true  | false    | true        | a mistyped path would take the service down
+        true               | false | false    | false       | an old fault holds up no other change
+        true               | true  | true     | false       | a service may be defined before it is installed
+        false              | true  | true     | true        | a unit starts at boot even if its service is disabled
+        """)
+    void aNewFaultNeedsForce(boolean blocks, boolean isNew, boolean disabled, boolean needsForce, String because) {
+        var faults = new DraftFaults(List.of(new DraftTest("n1", List.of(), ""),
+                new DraftTest("n2", List.of(new DraftTest.Fault("service:web", "the fault", blocks, isNew)), "")));
+
+        var effect = faults.effect(_ -> disabled);
+
+        assertThat(effect.objections()).as(because).hasSize(needsForce ? 1 : 0);
+        assertThat(effect.lines().contains("Warning: the fault")).isEqualTo(isNew);
+        assertThat(faults.lacking()).isEqualTo(blocks ? Map.of("service:web", List.of("n2")) : Map.of());
+    }
+
+    @Test
+    void notTestedIsNotPassed() {
+        assertThat(new DraftFaults(List.of(DraftTest.none("n1", "a mount hangs"))).effect(_ -> true).objections())
+                .containsExactly("n1 has not tested the change: a mount hangs");
+    }
+}
