@@ -10,6 +10,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 final class TouchedUnits {
     private final CoreContext context;
     private final Touched touched;
+    /** The services of {@link #touched}, for quick look-ups; never changed. */
     private final SortedSet<ServiceName> named;
 
     TouchedUnits(CoreContext context, Touched touched) {
