@@ -62,7 +62,7 @@ async function untilShown(round, action) {
         observer.observe(document.body, { subtree: true, characterData: true, childList: true });
       });
     },
-    round % 2 ? 'All is well' : 'is frozen',
+    round % 2 ? 'All is well' : 'is paused',
   );
   const began = action();
   return (await page.evaluate('shown')) - began;

@@ -17,21 +17,24 @@ import org.quorate.config.AcceptedWarning;
  * @param related further names in the remedy, which are numbered after the others
  * @param acceptedUntilMs the end of its acceptance, which has made a notice of a warning; else 0
  * @param acceptedReason  the administrator's reason for that
+ * @param command the words after {@code quorate} that carry the remedy out; none if there is no such command, or if it
+ *                would be unsafe before a person has checked a machine
  */
 public record HealthProblem(String kind, String severity, String subject, List<String> names, String title,
         String cause, String remedy, long sinceMs, String seenBy, String advice, List<String> related,
-        long acceptedUntilMs, String acceptedReason) {
-    /** A ricci of release 0.3.0 sends none of the last four. */
+        long acceptedUntilMs, String acceptedReason, List<String> command) {
+    /** A ricci of release 0.3.0 sends none of the last five, and one of 0.4.0 no command. */
     public HealthProblem {
         advice = advice == null ? kind : advice;
         related = related == null ? List.of() : related;
         acceptedReason = acceptedReason == null ? "" : acceptedReason;
+        command = command == null ? List.of() : command;
     }
 
     /** One with the usual remedy of its kind, that is not accepted. */
     public HealthProblem(String kind, String severity, String subject, List<String> names, String title, String cause,
             String remedy, long sinceMs, String seenBy) {
-        this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "");
+        this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "", List.of());
     }
 
     /** The same with this cause. */
@@ -50,21 +53,22 @@ public record HealthProblem(String kind, String severity, String subject, List<S
 
     private HealthProblem observed(String why, long ms, String node) {
         return new HealthProblem(kind, severity, subject, names, title, why, remedy, ms, node, advice, related,
-                acceptedUntilMs, acceptedReason);
+                acceptedUntilMs, acceptedReason, command);
     }
 
     /** The same with the remedy that fits the cluster's state. */
     HealthProblem advised(Remedy better, String... more) {
-        String text = better.filled(Stream.concat(names.stream(), Stream.of(more)).toList());
+        var all = Stream.concat(names.stream(), Stream.of(more)).toList();
+        String text = better.filled(all);
         return new HealthProblem(kind, severity, subject, names, title, cause, text, sinceMs, seenBy, better.text(),
-                List.of(more), acceptedUntilMs, acceptedReason);
+                List.of(more), acceptedUntilMs, acceptedReason, better.command(all));
     }
 
     /** A notice if it is one of these warnings; else the same. */
     HealthProblem unless(List<AcceptedWarning> accepted) {
         return accepted.stream().filter(one -> weight() == Severity.WARNING && one.covers(kind, names)).findFirst()
                 .map(one -> new HealthProblem(kind, Severity.NOTICE.text(), subject, names, title, cause, remedy,
-                        sinceMs, seenBy, advice, related, one.untilMs(), one.reason())).orElse(this);
+                        sinceMs, seenBy, advice, related, one.untilMs(), one.reason(), command)).orElse(this);
     }
 
     /** Whether it is a warning that an administrator has accepted. */

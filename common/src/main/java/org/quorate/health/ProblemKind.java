@@ -11,13 +11,13 @@ import org.quorate.wire.internal.Obstacle;
 /** The kinds of problems, each with its title and remedy. Among problems of one severity, this is their order. */
 public enum ProblemKind {
     STOPPED(Severity.CRITICAL, "The cluster is stopped",
-            "Make sure that all nodes can reach each other. Then start cman and rgmanager on each node."),
+            "Make sure that all nodes can reach each other. Then run quorate start --all."),
     STARTING(Severity.BUSY, "The cluster is starting", "The nodes are joining."),
     NO_MEMBER(Severity.UNKNOWN, "No member answers",
-            "Nothing is known of {0}, where services may be running. Run clustat there."),
+            "Nothing is known of {0}, where services may be running. Run quorate status there."),
     MINORITY(Severity.UNKNOWN, "{0} sees no quorum",
-            "Nothing is known of {1}, where services may be running. Switch nothing off, but run clustat there and"
-                    + " check the network of {0}."),
+            "Nothing is known of {1}, where services may be running. Switch nothing off, but run quorate status there"
+                    + " and check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
             "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
     FENCING_UNTESTED(Severity.UNKNOWN, "{0} has not tested the fence devices",
@@ -42,25 +42,31 @@ public enum ProblemKind {
     STRAY_COPY(Severity.CRITICAL, "{2} of {0} is active on {1}, where the cluster has not started it",
             "The service starts on no other node meanwhile. When your work is done, stop or unmount it on {1}."),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
-            "It may still be running on {1}, where its stop failed: remove the cause, disable it, then enable it. If"
-                    + " the stop keeps failing, stop it by hand there, and confirm that (clusvcadm -d {0} --stopped)."),
+            "It may still be running on {1}, where its stop failed: remove the cause, run quorate service stop {0},"
+                    + " then start it. If the stop keeps failing, stop it by hand there, and confirm that (clusvcadm"
+                    + " -d {0} --stopped).", "service stop {0}"),
     SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
     SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
-            "Remove the cause, then enable it. If it is to stay down, disable it."),
+            "Remove the cause, then run quorate service start {0}. If it is to stay down, run quorate service stop"
+                    + " {0}.", "service start {0}"),
     SERVICE_GIVEN_UP(Severity.CRITICAL, "{0} failed, and the cluster disabled it",
-            "Remove the cause, then enable it."),
-    NO_PRIMARY(Severity.CRITICAL, "{0} has no primary", "clustat --why {0} says why no replica is promoted."),
+            "Remove the cause, then run quorate service start {0}.", "service start {0}"),
+    NO_PRIMARY(Severity.CRITICAL, "{0} has no primary",
+            "quorate service why {0} says why no replica is promoted."),
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
-    HANDS_OFF(Severity.WARNING, "{0} is hands-off",
-            "Its services are not checked, and do not fail over. When the work is done, run quorate resume {0}."),
+    HANDS_OFF(Severity.WARNING, "{0} is paused",
+            "Its services are not checked, and do not fail over. When the work is done, run quorate resume {0}.",
+            "resume {0}"),
     SERVICE_ABANDONED(Severity.WARNING, "{0} was removed, but may still run on {1}",
-            "Nothing takes it over, and it keeps its resources. Stop it with quorate service stop {0}."),
+            "Nothing takes it over, and it keeps its resources. Stop it with quorate service stop {0}.",
+            "service stop {0}"),
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
     NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster",
             "Make sure that it can reach every running node, then let it join. If it is off or suspended, boot it"
                     + " afresh; never resume it."),
-    MAINTENANCE(Severity.WARNING, "{0} is in maintenance", "It takes no services until you end that."),
+    MAINTENANCE(Severity.WARNING, "{0} is drained",
+            "It takes no services until you run quorate node resume {0}.", "node resume {0}"),
     NO_RGMANAGER(Severity.WARNING, "{0} cannot run services", "rgmanager is stopped or still starting."),
     UNREACHED(Severity.WARNING, "The console does not reach {0}",
             "What only that node sees is unknown. Start ricci there, or connect it on its page."),
@@ -90,36 +96,42 @@ public enum ProblemKind {
     FENCE_SETTINGS(Severity.WARNING, "The fence settings have a mistake",
             "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
-            "Remove the cause. clusvcadm -c {0} -m {1} starts it at once."),
+            "Remove the cause. quorate service clear {0} {1} --keep-bans starts it at once.",
+            "service clear {0} {1} --keep-bans"),
     NO_FIT_REPLICA(Severity.WARNING, "No replica of {0} could take over",
-            "It stays down if {1} fails, and the latest data may be only there. Repair a replica; clustat --why {0}"
-                    + " says what rules each out."),
+            "It stays down if {1} fails, and the latest data may be only there. Repair a replica; quorate service why"
+                    + " {0} says what rules each out."),
     REPLICA_UNFIT(Severity.WARNING, "The replica of {0} on {1} could not take over",
             "If it is copying or catching up, this ends by itself. Otherwise check that it reaches the primary, also"
                     + " through the firewall."),
     INSTANCE_IMPAIRED(Severity.WARNING, "The instance of {0} on {1} needs attention",
             "It runs, but a failover may not work or may lose data. Remove the cause."),
     RESTART_PENDING(Severity.WARNING, "The instance of {0} on {1} has yet to apply {2}",
-            "A failure would apply that unplanned. Restart the instances in turn: clusvcadm -R {0} --rolling."),
+            "A failure would apply that unplanned. Restart the instances in turn: quorate service restart {0}.",
+            "service restart {0}"),
     SETTINGS_DIFFER(Severity.WARNING, "The instance of {0} on {1} has its own value of {2}",
             "A failover changes what clients get. Make the configuration files the same on all nodes."),
     START_FAILED(Severity.WARNING, "The last start of {0} on {1} has failed",
             "That node is tried last. Remove the cause, then move the service there, or run quorate service clear"
-                    + " {0}."),
+                    + " {0}.", "service clear {0} --keep-bans"),
     PROBE_FAILED(Severity.WARNING, "It is not known whether {2} of {0} is active on {1}",
             "Make sure that it is not, and repair its status check there. Then run quorate check --now."),
     UNPROBED(Severity.WARNING, "The members were not probed for stray copies",
             "Remove the cause, then run quorate check --now again."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
-            "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you freeze and"
-                    + " unfreeze the service."),
-    SERVICE_FROZEN(Severity.WARNING, "{0} is frozen",
-            "It is not checked or recovered until you run quorate service resume {0}."),
+            "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you run"
+                    + " quorate service clear {0} --keep-bans.", "service clear {0} --keep-bans"),
+    SERVICE_FROZEN(Severity.WARNING, "{0} is paused",
+            "It is not checked or recovered until you run quorate service resume {0}.", "service resume {0}"),
     RESOURCE_PAUSED(Severity.WARNING, "{1} of {0} is paused",
-            "Nobody would notice its failure. When the work is done, run quorate service resume {0}."),
+            "Nobody would notice its failure. When the work is done, run quorate service resume {0}.",
+            "service resume {0}"),
     UPDATE_PENDING(Severity.WARNING, "{0} still runs by version {2} of cluster.conf on {1}",
-            "A failure would apply the update unplanned. Apply it with quorate service resume {0}."),
-    SERVICE_PARTIAL(Severity.WARNING, "A part of {0} has failed", "Remove the cause, then repair it (clusvcadm -c)."),
+            "A failure would apply the update unplanned. Apply it with quorate service resume {0}.",
+            "service resume {0}"),
+    SERVICE_PARTIAL(Severity.WARNING, "A part of {0} has failed",
+            "Remove the cause, then start that part again with quorate service clear {0} --keep-bans.",
+            "service clear {0} --keep-bans"),
     VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
             "If this lasts, ccs_tool status says why."),
     NO_SPARE_VOTE(Severity.WARNING, "Quorum depends on {0}",
@@ -143,17 +155,20 @@ public enum ProblemKind {
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
     FILE_DIFFERS(Severity.WARNING, "cluster.conf on {0} is not the active one",
-            "Activate the change with ccs_tool update, or undo it. ccs_tool status says more."),
+            "Activate the change there with quorate config apply /etc/cluster/cluster.conf, or undo it. ccs_tool"
+                    + " status says more."),
     RELEASE_DIFFERS(Severity.WARNING, "The nodes run different releases",
             "Upgrade the older ones, and restart their daemons."),
-    SERVICE_BUSY(Severity.BUSY, "{0}: {1}", "If this lasts, clustat --why {0} says what it waits for."),
+    SERVICE_BUSY(Severity.BUSY, "{0}: {1}",
+            "If this lasts, quorate service why {0} says what it waits for."),
     PREDICTING(Severity.BUSY, "The failure of each node is being predicted", "This takes a few seconds."),
     UNPREDICTABLE(Severity.NOTICE, "The outcome of a failure of {0} cannot be predicted",
             "An event script or an election among agents decides it. Test that failure."),
     FENCE_DEVICE_UNTESTABLE(Severity.NOTICE, "Fence device {0} cannot be tested",
-            "Only a real fencing shows whether it works. Drain a node and try fence_node on it, or use an agent that"
-                    + " can be asked for the status."),
-    SERVICE_BANNED(Severity.NOTICE, "{0} is banned from {1}", "quorate service clear {0} {1} lifts the ban."),
+            "Only a real fencing shows whether it works. Drain a node and try quorate node fence on it, or use an"
+                    + " agent that can be asked for the status."),
+    SERVICE_BANNED(Severity.NOTICE, "{0} is banned from {1}",
+            "quorate service clear {0} {1} lifts the ban.", "service clear {0} {1}"),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
     SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
             "If both fail together, services wait for a person. Add a second fence method."),
@@ -170,11 +185,17 @@ public enum ProblemKind {
     private final Severity severity;
     private final String title;
     private final String remedy;
+    private final String command;
 
     ProblemKind(Severity severity, String title, String remedy) {
+        this(severity, title, remedy, "");
+    }
+
+    ProblemKind(Severity severity, String title, String remedy, String command) {
         this.severity = severity;
         this.title = title;
         this.remedy = remedy;
+        this.command = command;
     }
 
     /** As in the API and the metrics, such as {@code node-lost}. */
@@ -238,7 +259,13 @@ public enum ProblemKind {
     private HealthProblem of(String subject, Stream<String> given) {
         var names = given.toList();
         return new HealthProblem(text(), severity.text(), subject, names, filled(title, names), "",
-                filled(remedy, names), 0, "");
+                filled(remedy, names), 0, "", text(), List.of(), 0, "", words(command, names));
+    }
+
+    /** The words of a command. A name stays one word, and a service's name is never taken for an option. */
+    static List<String> words(String command, List<String> names) {
+        var safe = names.stream().map(name -> name.startsWith("-") ? "service:" + name : name).toList();
+        return command.isEmpty() ? List.of() : Stream.of(command.split(" ", -1)).map(one -> filled(one, safe)).toList();
     }
 
     static String filled(String text, List<String> names) {

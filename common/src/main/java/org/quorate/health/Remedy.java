@@ -11,21 +11,23 @@ import org.quorate.wire.internal.ServiceFacts;
 /** The remedies that replace the usual one of a {@link ProblemKind} where the cluster's state calls for them. */
 public enum Remedy {
     AWAIT_DEPENDENCY("It starts by itself once {1} runs. Repair {1} first."),
-    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Enable {1}, and it starts by itself."),
+    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Run quorate service start {1}, and it starts by itself.",
+            "service start {1}"),
     AWAIT_FENCING("It starts by itself once the failed node is fenced."),
-    AWAIT_NODE("No member may run it now. It starts by itself once one may; clustat --why {0} says what rules each"
-            + " out."),
+    AWAIT_NODE("No member may run it now. It starts by itself once one may; quorate service why {0} says what rules"
+            + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
             + " itself."),
     UNLOCK("Starts are locked. Unlock them (clusvcadm -u), and it starts by itself."),
-    UNFREEZE("It is frozen, so nothing starts it. Run quorate service resume {0}."),
-    RESUME_NODE("It is left alone while {1} is paused. When the work is done, run quorate resume {1}."),
-    RESUME_FENCED("{1} was paused, and has been fenced since. Run quorate resume {1} to release its services."),
+    UNFREEZE("It is paused, so nothing starts it. Run quorate service resume {0}.", "service resume {0}"),
+    RESUME_NODE("It is left alone while {1} is paused. When the work is done, run quorate resume {1}.", "resume {1}"),
+    RESUME_FENCED("{1} was paused, and has been fenced since. Run quorate resume {1} to release its services.",
+            "resume {1}"),
     RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run quorate start {1} and quorate"
             + " resume {1}, or make sure that it is off and run quorate resume {1} --off."),
-    REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing, stop"
-            + " it by hand on {1}, and confirm that (clusvcadm -d {0} --stopped)."),
-    AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner."),
+    REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing,"
+            + " stop it by hand on {1}, and confirm that (clusvcadm -d {0} --stopped).", "service stop {0}"),
+    AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner.", "service clear {0} {1}"),
     STOP_OR_ADOPT("Stop or demote it on {1}. If the service is stopped or paused, and only {1} runs it, starting or"
             + " resuming the service adopts it there instead, as far as its rules allow."),
     CLEAR_ABSENT("The service starts on no other node meanwhile. Run quorate start {1}, or make sure that it has"
@@ -39,9 +41,15 @@ public enum Remedy {
             "fence_(xvm|virt|xenapi|pve|rhevm|kubevirt|lpar|zvm.*|aws|azure_arm|gce|aliyun|openstack|compute|ibm_.*)");
 
     private final String pattern;
+    private final String command;
 
     Remedy(String pattern) {
+        this(pattern, "");
+    }
+
+    Remedy(String pattern, String command) {
         this.pattern = pattern;
+        this.command = command;
     }
 
     /** As in the API, such as {@code await-node}. */
@@ -51,6 +59,10 @@ public enum Remedy {
 
     String filled(List<String> names) {
         return ProblemKind.filled(pattern, names);
+    }
+
+    List<String> command(List<String> names) {
+        return ProblemKind.words(command, names);
     }
 
     /** Whether a problem ends with that of another service. */

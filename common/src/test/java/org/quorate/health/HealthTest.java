@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthTest {
     private static final Pattern STARTS_A_NODE = Pattern.compile(
-            "(?i)bring back|let it join|boot it|switch (it|them) on|start (all|more|an absent|cman)");
+            "(?i)bring back|let it join|boot it|switch (it|them) on|start (all|more|an absent|cman)"
+            + "|quorate start --all");
 
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -170,13 +171,13 @@ class HealthTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # facts, besides that web is stopped                  | first | the remedy for web
-          nothing                                             | web   | Remove the cause, then enable it
+          nothing                                             | web   | Remove the cause, then run quorate service start
           locked                                              | web   | Unlock them
           frozen, locked                                      | web   | quorate service resume web
           waits web RETRY                                     | web   | the cluster tries again by itself
           waits web NO_NODE                                   | web   | No member may run it
           waits web DEPENDENCY db, also db STOPPED            | db    | Repair db first
-          waits web DEPENDENCY db, also db DISABLED           | web   | Enable db
+          waits web DEPENDENCY db, also db DISABLED           | web   | quorate service start db
           waits web DEPENDENCY a, waits a DEPENDENCY db, waits db RETRY, also a STOPPED, also db STOPPED | db | once db
           waits web DEPENDENCY a, waits a DEPENDENCY web      | web   | Repair a first
         """)
@@ -192,6 +193,16 @@ class HealthTest {
     void offersNoWatchdogBesideAHypervisor(String device, boolean offered) {
         assertThat(new Scene("n2 fenced by " + device).judged().problems().getFirst().remedy().contains("watchdog"))
                 .isEqualTo(offered);
+    }
+
+    @Test
+    void theCommandOfAProblemIsThatOfItsRemedy() {
+        var down = ProblemKind.SERVICE_DOWN.ofService("service:my shop");
+
+        assertThat(down.because("x").command()).containsExactly("service", "start", "my shop");
+        assertThat(down.advised(Remedy.RESUME_NODE, "n2").command()).containsExactly("resume", "n2");
+        assertThat(down.advised(Remedy.RESUME_ABSENT, "n2").command()).isEmpty();
+        assertThat(ProblemKind.SERVICE_DOWN.ofService("service:--force").command()).endsWith("service:--force");
     }
 
     @Test
@@ -234,7 +245,7 @@ class HealthTest {
         removed FAILED                    | warning  | service-abandoned       | Its stop has failed
         ban until 0                       | well     | service-banned          | quorate service clear web n2
         ban until 60                      | well     | service-banned          | 1970-01-01T00:01:00Z
-        untestable pdu                    | well     | fence-device-untestable | fence_node
+        untestable pdu                    | well     | fence-device-untestable | quorate node fence
         frozen, reserved by n1            | warning  | service-frozen          | quorate resume n1.
         frozen, reserved by n1, web stopped                 | critical | service-down    | quorate resume n1.
         frozen, reserved by n3, on n3, n3 offline           | critical | service-unknown | quorate resume n3 --off

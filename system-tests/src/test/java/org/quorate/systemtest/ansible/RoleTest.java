@@ -126,7 +126,7 @@ class RoleTest {
         ansible.set("quorate_version", NEXT);
 
         machines.sh(spare.getFirst(), "echo 'DPkg::Post-Invoke { \"clusvcadm -Z web\"; };' > /etc/apt/apt.conf.d/trap");
-        ansible.play("-e", "quorate_check_attempts=3").failed().said("The cluster is not well", "web is frozen");
+        ansible.play("-e", "quorate_check_attempts=3").failed().said("The cluster is not well", "web is paused");
         assertThat(machines.all()).filteredOn(machine -> version(machine).equals(NEXT))
                 .containsExactly(spare.getFirst());
         assertThat(daemons()).filteredOn(before::contains).hasSize(2);
@@ -179,7 +179,7 @@ class RoleTest {
         assertThat(assertWell()).contains("nodes: 3, services running: 1 of 1");
 
         machines.sh(owner, "quorate node drain node3");
-        assertThat(ansible.play().succeeded().said("node3 is in maintenance").changed()).isEmpty();
+        assertThat(ansible.play().succeeded().said("node3 is drained").changed()).isEmpty();
         mistakesAreExplainedAndChangeNothing();
     }
 

@@ -179,6 +179,8 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         out.writeArray(problem.related().toArray(String[]::new), 0, problem.related().size());
         out.writeNumberField("acceptedUntilMs", problem.acceptedUntilMs());
         out.writeStringField("acceptedReason", problem.acceptedReason());
+        out.writeFieldName("command");
+        out.writeArray(problem.command().toArray(String[]::new), 0, problem.command().size());
         out.writeEndObject();
     }
 

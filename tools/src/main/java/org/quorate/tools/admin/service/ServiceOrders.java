@@ -147,6 +147,10 @@ final class ServiceOrders {
                 asked = asked.noting("The failed instance on " + instance.node() + " is tried again.");
             }
         }
+        if (instances().isEmpty() && record().filter(ClusterStatus.Service::partial).isPresent() && !isFrozen()) {
+            steps.add(step(Plan.Action.CONVALESCE, Optional.empty()));
+            asked = asked.noting("The resources that were given up are tried again.");
+        }
         if (!keepBans) {
             steps.add(step(Plan.Action.UNBAN, node));
             asked = asked.noting(name + " is no longer banned from " + node.orElse("any node") + ".");

@@ -187,7 +187,7 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                         "needed", quorum.needed(), "expected", quorum.expected()),
                 "problems", report.health().problems().stream().map(one -> JsonText.object("kind", one.kind(),
                         "severity", one.severity(), "subject", one.subject(), "title", one.title(),
-                        "cause", one.cause(), "remedy", one.remedy())).toList(),
+                        "cause", one.cause(), "remedy", one.remedy(), "command", one.command())).toList(),
                 "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
                         "rgmanager", one.rgmanager(), "drained", one.maintenance(),
                         "paused", status.isHandsOff(one.name()))).toList(),
