@@ -1,4 +1,8 @@
 ---
+- name: Check the services
+  ansible.builtin.import_tasks: keep-services.yml
+  when: _quorate_plan.has_commands
+
 - name: Run quorate config apply
   ansible.builtin.command:
     argv: >-

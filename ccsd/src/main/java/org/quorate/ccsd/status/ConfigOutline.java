@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.agents.OcfName;
 import org.quorate.config.Secrets;
+import org.quorate.config.edit.Outline;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
@@ -39,6 +40,7 @@ final class ConfigOutline {
     }
 
     private void write(Element element, Optional<ElementRule> rule) {
+        boolean root = text.isEmpty();
         text.append('<').append(element.name());
         for (var one : element.attributes()) {
             boolean shown = one.value().isEmpty() || isPublic(element, rule, one.name())
@@ -46,6 +48,9 @@ final class ConfigOutline {
             text.append(' ').append(one.name()).append("=\"");
             writeEscaped(shown ? one.value() : placeholder(one.name(), one.value()));
             text.append('"');
+        }
+        if (root && element.attribute(Outline.ATTRIBUTE).isEmpty()) {
+            text.append(' ').append(Outline.ATTRIBUTE).append("=\"1\"");
         }
         text.append('>').append(element.text().isEmpty() ? "" : placeholder("", element.text()));
         element.children().forEach(child -> write(child, child.name().equals("action") ? Optional.of(Schema.action())
@@ -69,7 +74,8 @@ final class ConfigOutline {
     }
 
     private String placeholder(String attribute, String value) {
-        return placeholders.computeIfAbsent(List.of(attribute, value), _ -> "hidden-" + (placeholders.size() + 1));
+        return placeholders.computeIfAbsent(List.of(attribute, value), _ ->
+                Outline.placeholder(placeholders.size() + 1));
     }
 
     private void writeEscaped(String value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 
 class ConfigOutlineTest {
@@ -12,6 +13,8 @@ class ConfigOutlineTest {
         var root = ClusterFile.parse(("<cluster name='c'>" + inside + "</cluster>").getBytes(UTF_8)).root();
         byte[] outline = ConfigOutline.of(root.orElseThrow());
         assertThat(ClusterFile.parse(outline).root()).isPresent();
+        assertThat(ClusterValidation.of(ClusterFile.parse(outline)).problems()).singleElement()
+                .matches(problem -> problem.isError() && problem.what().contains("outline"));
         return new String(outline, UTF_8);
     }
 

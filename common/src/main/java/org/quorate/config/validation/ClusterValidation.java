@@ -8,6 +8,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReader;
 import org.quorate.config.VoteRules;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.edit.Outline;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -34,6 +35,12 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
     /** Validates a parsed file, also by what agents of one's own say of themselves. */
     public static ClusterValidation of(ClusterFile file, ResourceTypes types) {
         Problems found = new Problems();
+        var outline = file.root().filter(root -> root.attribute(Outline.ATTRIBUTE).isPresent());
+        if (outline.isPresent()) {
+            Section.of(outline.get(), found).error("outline", "this is only the outline that ordinary users see",
+                    Outline.REMEDY);
+            return new ClusterValidation(Optional.empty(), found.inOrder());
+        }
         Optional<ClusterConfig> config = file.root().flatMap(root -> new ClusterReader(root, found).read());
         config.ifPresent(cluster -> check(cluster, types, found));
         List<Problem> all = Problems.inOrder(Stream.concat(file.problems().stream(), found.inOrder().stream()));

@@ -186,6 +186,8 @@ class RoleTest {
     private void mistakesAreExplainedAndChangeNothing() throws IOException {
         String version = query("/cluster/@config_version");
         ansible.play("-e", "quorate_version=9.9.9-1").failed().said("packages must have one file of version 9.9.9-1");
+        ansible.write("inventory.yml", ansible.read("inventory.yml").replace("quorate_services", "quorate_service"));
+        ansible.play().failed().said("quorate_services has no value", "would remove web");
         ansible.set("quorate_services", "'<service>'");
         assertThat(ansible.play().failed().said("quorate config apply: standard input:").changed()).isEmpty();
         assertThat(query("/cluster/@config_version")).isEqualTo(version);

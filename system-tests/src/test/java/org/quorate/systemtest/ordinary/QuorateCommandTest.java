@@ -26,7 +26,7 @@ class QuorateCommandTest extends OneCluster {
         cluster.nodes().forEach(node -> sh(node, """
                 printf '#!/bin/sh\\ncase $1 in start) : > /run/app;; stop) rm -f /run/app;; *) [ -e /run/app ];; esac' \
                     > /etc/app; chmod +x /etc/app"""));
-        sh(first(), "quorate config show > /etc/template");
+        sh(first(), "quorate config show --plain > /etc/template");
     }
 
     @AfterEach
@@ -113,6 +113,28 @@ class QuorateCommandTest extends OneCluster {
         assertThat(exits(0, saved)).contains("\"changed\" : false");
         assertThat(exits(0, "quorate status")).containsPattern(node + " +member +.*drained");
         exits(0, "quorate node resume " + node);
+    }
+
+    @Test
+    void aCopyUndoesOnlyItsOwnChanges() {
+        exits(0, "cd /run; quorate config show | tee other | sed 's/<cluster /&alias=\"one\" /' > own");
+        exits(0, "quorate config apply /run/own");
+        exits(0, "sed -i 's/\"one\"/\"two\"/' /run/own; quorate config apply /run/own");
+        assertThat(exits(4, "quorate config apply /run/other")).contains("would undo later changes");
+        assertThat(exits(0, "quorate config diff")).contains("-<cluster alias=\"one\"", "+<cluster alias=\"two\"");
+        assertThat(exits(0, "quorate config diff /run/own")).isEmpty();
+
+        String outline = Cluster.asNobody(first(), "quorate config show").out();
+        assertThat(exits(2, "quorate config apply --force - <<'END'\n" + outline + "END")).contains("outline");
+    }
+
+    @Test
+    @Tag("nightly")
+    void theEditorOpensAgainAfterAMistake() {
+        assertThat(exits(0, """
+                echo 's/<cluster alias /<cluster alias="again" /; t; s/<cluster /&alias /' > /run/edits
+                echo y | EDITOR='sed -i -f /run/edits' script -qec 'quorate config edit' /dev/null"""))
+                .contains("Edit again?", "is in force").doesNotContain("Your edit");
     }
 
     @Test

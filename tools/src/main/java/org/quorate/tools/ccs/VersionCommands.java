@@ -78,10 +78,13 @@ public final class VersionCommands {
     }
 
     private void print(CcsClient client, String one, String other) throws IOException, RefusedException {
-        var first = lines(client, one);
-        var patch = DiffUtils.diff(first, lines(client, other));
-        UnifiedDiffUtils.generateUnifiedDiff(title(one), title(other), first, patch, CONTEXT_LINES)
-                .forEach(out::println);
+        unified(title(one), lines(client, one), title(other), lines(client, other)).forEach(out::println);
+    }
+
+    /** The lines of a unified diff. */
+    public static List<String> unified(String oldTitle, List<String> before, String newTitle, List<String> after) {
+        return UnifiedDiffUtils.generateUnifiedDiff(oldTitle, newTitle, before, DiffUtils.diff(before, after),
+                CONTEXT_LINES);
     }
 
     private static String title(String which) {

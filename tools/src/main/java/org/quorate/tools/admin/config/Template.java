@@ -3,22 +3,32 @@ package org.quorate.tools.admin.config;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.edit.Outline;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Setting;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.Errno;
 
 /** A user's file as the next cluster.conf. */
 record Template(String name, byte[] bytes) {
+    private static final String STANDARD_INPUT = "standard input";
+
     /** Reads a file, or standard input for {@code -}. */
     static Template read(String name) throws IOException {
         if (name.equals("-")) {
-            return new Template("standard input", System.in.readNBytes(ClusterFile.LARGEST + 1));
+            return new Template(STANDARD_INPUT, System.in.readNBytes(ClusterFile.LARGEST + 1));
         }
         try {
             return new Template(name, ClusterFile.bytes(Path.of(name)));
@@ -28,13 +38,64 @@ record Template(String name, byte[] bytes) {
         }
     }
 
-    /** The file as it is. */
+    /** The file without its {@link CopyMark}. */
     Draft draft() throws WrongInput {
         var file = ClusterFile.parse(bytes);
         if (file.root().isEmpty()) {
             throw new WrongInput(file.problems().getFirst().line(name));
         }
-        return new Draft(bytes);
+        return new Draft(CopyMark.remove(bytes));
+    }
+
+    /** The update to this file. The comment is for the history. */
+    PlannedChange plan(ActiveConfig active, Optional<String> comment) throws IOException {
+        requireRealValues(active.config());
+        var next = over(active.config(), System.currentTimeMillis());
+        var copied = copiedVersion(active.draft().bytes(), active.config().version());
+        var identity = copied.flatMap(this::identity);
+        var change = new ConfigChange(active, next, comment.orElse("quorate config apply") + identity.orElse(""),
+                Optional.of(name)).plan();
+        if (copied.isEmpty() || !change.changes()) {
+            return change;
+        }
+        String self = active.status().node();
+        var stored = new StoredVersions(active.paths());
+        return new LaterChanges(stored.history(), version -> stored.file(version).names().root())
+                .undoneBy(next.names().root(), copied.get(),
+                        one -> one.node().equals(self) && identity.filter(one.how()::endsWith).isPresent(),
+                        active.config())
+                .map(why -> change.with(change.effect().risking(name + " " + why))).orElse(change);
+    }
+
+    /** The words by which the history remembers this copy. One pipe cannot be told from another. */
+    private Optional<String> identity(long copied) {
+        return Optional.of(name).filter(file -> !file.equals(STANDARD_INPUT) && !file.matches("/(dev|proc)/.*"))
+                .map(file -> " (" + Path.of(file).toAbsolutePath().normalize() + ", from version " + copied + ")");
+    }
+
+    /** ccs_tool stores a copy with its mark, which says nothing about the files that descend from the stored one. */
+    Optional<Long> copiedVersion(byte[] active, int activeVersion) throws WrongInput {
+        var mark = CopyMark.in(bytes);
+        return mark.equals(CopyMark.in(active))
+                && ClusterConfig.despiteErrors(draft().names().root()).version() >= activeVersion
+                ? Optional.empty() : mark;
+    }
+
+    /** The validator knows a whole outline. This also finds a pasted part of one, and the outline of release 0.4.0. */
+    void requireRealValues(ClusterConfig active) throws WrongInput {
+        var root = draft().names().root();
+        var real = Stream.concat(attributes(active.root()), attributes(root).filter(one -> one.name().equals("name")))
+                .map(Element.Attribute::value).collect(Collectors.toSet());
+        var hidden = attributes(root).filter(one -> Outline.isPlaceholder(one.value()) && !real.contains(one.value()))
+                .findFirst();
+        if (hidden.isPresent()) {
+            throw new WrongInput(name + ":" + hidden.get().at().line() + ": " + hidden.get().value() + " is a"
+                    + " placeholder from the outline that ordinary users see; " + Outline.REMEDY);
+        }
+    }
+
+    private static Stream<Element.Attribute> attributes(Element element) {
+        return Stream.concat(element.attributes().stream(), element.children().stream().flatMap(Template::attributes));
     }
 
     /**

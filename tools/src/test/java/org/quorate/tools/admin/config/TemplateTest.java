@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,29 @@ class TemplateTest {
 
         assertThat(applied(FILE, active)).isEqualTo(active);
         assertThat(applied(FILE, active.replace("2031", "2029"))).doesNotContain("accepted_warning");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "ISO-8859-1"})
+    void aCopyIsAppliedWithoutItsMark(String encoding) throws WrongInput {
+        byte[] file = ("<?xml version='1.0' encoding='" + encoding + "'?><!-- ä -->" + FILE)
+                .getBytes(Charset.forName(encoding));
+        var copy = new Template("file", CopyMark.add(CopyMark.add(file, 7), 1));
+
+        assertThat(copy.draft().bytes()).isEqualTo(file);
+        assertThat(copy.copiedVersion(file, 1)).contains(1L);
+        assertThat(copy.copiedVersion(copy.bytes(), 2)).contains(1L);
+        assertThat(copy.copiedVersion(copy.bytes(), 1)).as("ccs_tool has stored the mark").isEmpty();
+    }
+
+    @Test
+    void placeholdersOfAnOutlineAreRefusedButSuchNamesAreNot() throws WrongInput {
+        var active = ClusterConfig.despiteErrors(new Draft(FILE.getBytes(UTF_8)).names().root());
+        String pasted = FILE.replace("</cluster>", "<rm><vm name='v' path='hidden-1'/></rm></cluster>");
+
+        assertThatThrownBy(() -> new Template("file", pasted.getBytes(UTF_8)).requireRealValues(active))
+                .hasMessageStartingWith("file:3: hidden-1 is a placeholder");
+        new Template("file", pasted.replace("n1", "hidden-1").getBytes(UTF_8)).requireRealValues(active);
     }
 
     @Test
