@@ -14,6 +14,7 @@ import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.wire.Cbor;
+import org.quorate.wording.Wording;
 
 /**
  * The program {@code what-if}, run for one question. A process of its own has the cores of all daemons on its class
@@ -21,8 +22,9 @@ import org.quorate.wire.Cbor;
  *
  * @param daemonLimit how long each daemon may take to answer the program
  * @param limit       how long the program may take
+ * @param wording     that of the answers
  */
-public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit) {
+public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit, Wording wording) {
     /** The argument for a {@link Plan}. */
     public static final String PLAN = "plan";
     /** The argument for {@link Risks}. */
@@ -39,12 +41,17 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
 
     /** One that may take two minutes. */
     public PredictorProcess(Paths paths, Duration daemonLimit) {
-        this(paths, daemonLimit, LIMIT);
+        this(paths, daemonLimit, LIMIT, Wording.RHCS);
+    }
+
+    /** The same with another wording. */
+    public PredictorProcess in(Wording other) {
+        return new PredictorProcess(paths, daemonLimit, limit, other);
     }
 
     /** One for a command that only warns, and must not be held up for long. */
     public static PredictorProcess beforeAction(Paths paths) {
-        return new PredictorProcess(paths, Duration.ofSeconds(2), Duration.ofSeconds(10));
+        return new PredictorProcess(paths, Duration.ofSeconds(2), Duration.ofSeconds(10), Wording.RHCS);
     }
 
     /** A question or a forecast as the text that goes through the pipes. */
@@ -105,11 +112,11 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
         var builder = new ProcessBuilder(Stream.concat(Stream.of("nice", program().toString(),
                 Long.toString(daemonLimit.toSeconds())), mode.stream()).toList());
         builder.environment().put(Paths.ENVIRONMENT, paths.root().toString());
-        return new Running(ChildProcess.start(builder), limit);
+        return new Running(ChildProcess.start(builder), limit, wording);
     }
 
     /** The program, which waits for its question. */
-    record Running(ChildProcess child, Duration limit) {
+    record Running(ChildProcess child, Duration limit, Wording wording) {
         <T> T answer(Record question, Class<T> type) throws IOException {
             var out = new CapturedOutput(MOST_BYTES);
             var errors = new CapturedOutput(MOST_BYTES);
@@ -123,7 +130,7 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
                     throw new IOException(status == REFUSED ? out.text(UTF_8).strip() : "the prediction failed: "
                             + errors.text(UTF_8).lines().findFirst().orElse("exit status " + status));
                 }
-                return decode(out.text(UTF_8), type);
+                return wording.all(type, decode(out.text(UTF_8), type));
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted");

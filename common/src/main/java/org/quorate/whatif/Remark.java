@@ -1,11 +1,15 @@
 package org.quorate.whatif;
 
+import java.util.stream.Stream;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
+
 /** The reasons and notes of predictions. They contain no names, so each text is the key of its translation. */
 public enum Remark {
     NO_QUORUM("The cluster has no quorum."),
     NOT_FENCED("A failed node must be fenced first."),
-    FROZEN("It is frozen."),
-    HANDS_OFF("Its node is hands-off."),
+    FROZEN("It is " + Phrase.FROZEN.mark() + "."),
+    HANDS_OFF("Its node is " + Phrase.HANDS_OFF.mark() + "."),
     LOCKED("Starts are locked."),
     NOT_STOPPED("It could not be stopped, and may still be running."),
     DEPENDENCY("A service that it depends on does not run."),
@@ -38,6 +42,17 @@ public enum Remark {
 
     /** The sentence. */
     public String text() {
+        return Wording.RHCS.text(text);
+    }
+
+    /** The sentence with its marks. */
+    public String marked() {
         return text;
+    }
+
+    /** The translation of a key into the words of {@code quorate}. */
+    public static String forQuorate(String key) {
+        return Stream.of(values()).filter(one -> one.text().equals(key)).findFirst()
+                .map(one -> Wording.QUORATE.text(one.text)).orElse(key);
     }
 }

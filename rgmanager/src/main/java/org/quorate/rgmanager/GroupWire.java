@@ -2,18 +2,19 @@ package org.quorate.rgmanager;
 
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.wire.Messages;
+import org.quorate.wording.MarkedLayout;
 
 /** The numbers of the managers' messages to each other. */
 final class GroupWire {
     static final Messages<GroupMessage> ALL = new Messages<GroupMessage>()
             .with(1, GroupMessage.Report.class)
-            .with(2, GroupMessage.Write.class)
-            .with(3, GroupMessage.Ask.class)
-            .with(4, GroupMessage.Reply.class)
+            .with(2, GroupMessage.Write.class, new MarkedLayout<>(GroupMessage.Write.class))
+            .with(3, GroupMessage.Ask.class, new MarkedLayout<>(GroupMessage.Ask.class))
+            .with(4, GroupMessage.Reply.class, new MarkedLayout<>(GroupMessage.Reply.class))
             .with(5, GroupMessage.LockStarts.class)
             .with(6, GroupMessage.Exiting.class)
             .with(7, GroupMessage.Handled.class)
-            .with(8, GroupMessage.Decided.class)
+            .with(8, GroupMessage.Decided.class, new MarkedLayout<>(GroupMessage.Decided.class))
             .with(9, GroupMessage.Maintained.class)
             .with(10, GroupMessage.SetAttribute.class)
             .with(11, GroupMessage.AttributesStored.class)

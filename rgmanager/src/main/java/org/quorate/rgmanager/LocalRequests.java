@@ -23,6 +23,7 @@ import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
+import org.quorate.wording.Wording;
 
 /** The handler of {@code rgmanager.sock}, with its clients and their open requests. Any thread may call it. */
 final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgEvent> {
@@ -35,7 +36,11 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final Set<Session<RgReply, RgEvent>> subscribers = ConcurrentHashMap.newKeySet();
 
-    private record Open(Session<RgReply, RgEvent> session, long id) {}
+    private record Open(Session<RgReply, RgEvent> session, long id) {
+        Wording wording() {
+            return Wording.ofProgram(session.client().program());
+        }
+    }
 
     LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks) {
         this.eventQueue = eventQueue;
@@ -108,7 +113,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         var asked = open.remove(question);
         if (asked != null) {
             asked.session().reply(asked.id(), reply instanceof RgReply.Managers all
-                    ? new RgReply.Managers(all.nodes(), all.master(), all.maintained(), checks.overdue()) : reply);
+                    ? new RgReply.Managers(all.nodes(), all.master(), all.maintained(), checks.overdue())
+                    : asked.wording().all(RgReply.class, reply));
         }
     }
 
@@ -116,8 +122,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     void answer(long question, ServiceFacts facts) {
         var asked = open.remove(question);
         if (asked != null) {
-            asked.session().replyInternal(asked.id(),
-                    new InternalReply.Facts(asked.session().caller().root() ? facts : Withheld.from(facts)));
+            asked.session().replyInternal(asked.id(), new InternalReply.Facts(asked.session().caller().root()
+                    ? asked.wording().all(ServiceFacts.class, facts) : Withheld.from(facts)));
         }
     }
 

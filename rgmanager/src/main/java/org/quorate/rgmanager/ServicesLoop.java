@@ -28,6 +28,7 @@ import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.wording.Wording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -177,10 +178,11 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.Notify notice -> links.notifier().tell(notice);
             case ServicesEffect.TellScript(long number, var answer) -> links.scripts().answer(number, answer);
             case ServicesEffect.EndScript(long number, _, _) -> links.scripts().end(number);
-            case ServicesEffect.WriteDump(var text) -> files.write(DumpFile.class, () -> links.dump().write(text));
+            case ServicesEffect.WriteDump(var text) ->
+                    files.write(DumpFile.class, () -> links.dump().write(Wording.RHCS.text(text)));
             case ServicesEffect.Reboot(var why) -> {
                 outbox.flush();
-                links.node().reboot(why);
+                links.node().reboot(Wording.RHCS.text(why));
             }
             case ServicesEffect.End(boolean inOrder, boolean allStopped, var why) -> {
                 outbox.flush();
@@ -205,11 +207,12 @@ final class ServicesLoop implements Closeable {
     }
 
     private static void log(ServicesEffect effect) {
-        if (effect.line().isEmpty()) {
+        String line = Wording.RHCS.text(effect.line());
+        if (line.isEmpty()) {
             return;
         }
         switch (effect) {
-            case ServicesEffect.Say(var weight, var line, var known) -> {
+            case ServicesEffect.Say(var weight, _, var known) -> {
                 var level = switch (weight) {
                     case DETAIL -> Level.DEBUG;
                     case EVENT -> Level.INFO;
@@ -221,12 +224,10 @@ final class ServicesLoop implements Closeable {
                     KNOWN.atLevel(level).log("{}", known);
                 }
             }
-            case ServicesEffect.KillNode killed -> LOG.error("{}", killed.line());
-            case ServicesEffect.Reboot reboot -> LOG.error("{}", reboot.line());
-            case ServicesEffect.EndScript ended -> LOG.warn("{}", ended.line());
-            case ServicesEffect.End _, ServicesEffect.JoinGroup _, ServicesEffect.LeaveGroup _ ->
-                    LOG.info("{}", effect.line());
-            default -> LOG.debug("{}", effect.line());
+            case ServicesEffect.KillNode _, ServicesEffect.Reboot _ -> LOG.error("{}", line);
+            case ServicesEffect.EndScript _ -> LOG.warn("{}", line);
+            case ServicesEffect.End _, ServicesEffect.JoinGroup _, ServicesEffect.LeaveGroup _ -> LOG.info("{}", line);
+            default -> LOG.debug("{}", line);
         }
     }
 

@@ -24,6 +24,7 @@ import org.quorate.tools.service.ClustatXml;
 import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.WhyText;
+import org.quorate.wording.Wording;
 
 /** {@code clustat}: shows members and services. clustat(8). */
 public final class Clustat {
@@ -230,14 +231,14 @@ public final class Clustat {
     }
 
     private int explain(ClusterView view) {
-        return switch (ExplanationQuery.ask(paths, new ServiceName(why))) {
+        return switch (ExplanationQuery.ask(paths, new ServiceName(why), Wording.RHCS)) {
             case ExplanationQuery.Unknown(var line) -> {
                 err.println("clustat: " + line);
                 yield UNKNOWN;
             }
             case ExplanationQuery.Why(var explanation) -> {
                 out.print(json ? new ClustatJson(view, wanted(), Optional.of(explanation)).document()
-                        : new WhyText(view, explanation, times).text());
+                        : new WhyText(view, explanation, times).text(Wording.RHCS));
                 yield ofService(view, why);
             }
         };

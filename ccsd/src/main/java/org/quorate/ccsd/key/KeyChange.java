@@ -103,7 +103,12 @@ public final class KeyChange {
     /** Takes a step on this node. A key is only ever sent to the addresses of members, never given to who asks. */
     public KeyState take(CcsPeerRequest.ChangeKey request) throws RefusedException {
         var step = request.step();
-        var state = keys.take(step, given(request));
+        KeyState state;
+        try {
+            state = keys.take(step, given(request));
+        } catch (RefusedException own) {
+            throw step.action() == Action.SHARE ? new RefusedException(on(self, own.refused())) : own;
+        }
         if (step.action() == Action.SHARE) {
             onAll(names(epoch.get()),
                     new CcsPeerRequest.ChangeKey(step.with(Action.ACCEPT), keys.key(step.to()).bytes()));
@@ -129,19 +134,18 @@ public final class KeyChange {
                     states.put(node, node.equals(self) ? take(request)
                             : ((CcsPeerReply.Keys) peers.call(node, request)).state());
                 } catch (RefusedException refused) {
-                    refusals.put(node, refused.refused());
+                    // The member that shares a key says itself which node has refused.
+                    refusals.put(node, request.step().action() == Action.SHARE ? refused.refused()
+                            : on(node, refused.refused()));
                 } catch (IOException gone) {
-                    refusals.put(node, silent(gone.getMessage()));
+                    refusals.put(node, on(node, silent(gone.getMessage())));
                 }
             }));
         }
         for (String node : nodes) {
             if (!states.containsKey(node)) {
-                var refused = refusals.getOrDefault(node, new Refused("EIO", "internal error", "see the log of ccsd"));
-                // The refusal of a member that was to get the key has its name already.
-                boolean named = request.step().action() == Action.SHARE
-                        && names(epoch.get()).stream().anyMatch(one -> refused.what().startsWith(one + ": "));
-                throw new RefusedException(named ? refused : on(node, refused));
+                throw new RefusedException(refusals.getOrDefault(node,
+                        on(node, new Refused("EIO", "internal error", "see the log of ccsd"))));
             }
         }
         return new TreeMap<>(states);

@@ -1,5 +1,7 @@
 package org.quorate.wire.internal;
 
+import org.quorate.wording.Phrase;
+
 /** The meaning of a decision about a service for the cluster's health. It is set where the decision is made. */
 public enum DecisionKind {
     START,
@@ -16,5 +18,5 @@ public enum DecisionKind {
     OTHER;
 
     /** The reason of a decision that a command has asked for. */
-    public static final String BY_COMMAND = "asked for by clusvcadm or quorate";
+    public static final String BY_COMMAND = Phrase.BY_COMMAND.mark();
 }

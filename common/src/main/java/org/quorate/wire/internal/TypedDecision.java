@@ -1,6 +1,7 @@
 package org.quorate.wire.internal;
 
 import org.quorate.api.rgmanager.Decision;
+import org.quorate.wording.Wording;
 
 /** A {@link Decision} with its kind, as managers tell each other. */
 public record TypedDecision(long number, long when, int node, String what, String why, int restarts,
@@ -17,8 +18,13 @@ public record TypedDecision(long number, long when, int node, String what, Strin
         return new Decision(number, when, node, what, why, restarts);
     }
 
+    /** A manager of release 0.4.0 passes a decision on without its marks, and it is still the same one. */
+    private Decision plain() {
+        return new Decision(number, when, node, Wording.RHCS.text(what), Wording.RHCS.text(why), restarts);
+    }
+
     @Override
     public int compareTo(TypedDecision other) {
-        return number == other.number ? shown().compareTo(other.shown()) : Long.compare(number, other.number);
+        return number == other.number ? plain().compareTo(other.plain()) : Long.compare(number, other.number);
     }
 }

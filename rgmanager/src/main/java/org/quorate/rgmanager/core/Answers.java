@@ -15,6 +15,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wording.Phrase;
 
 /** The answers to clients on this node. One that confirms an order waits until the order is on enough disks. */
 final class Answers {
@@ -68,7 +69,7 @@ final class Answers {
             } else if (!context.now().isBefore(starts.get(client).until())) {
                 starts.remove(client);
                 give(client, new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, record.name() + " is "
-                        + record.state().text() + "; see clustat --why " + record.name()));
+                        + record.state().text() + "; see " + Phrase.WHY.mark(record.name())));
             }
         }
         for (long client : List.copyOf(held.keySet())) {

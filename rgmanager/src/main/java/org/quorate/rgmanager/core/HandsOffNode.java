@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wording.Phrase;
 
 /**
  * The order "hands off this node". Its services are frozen, and its daemons may stop while the services run on.
@@ -145,7 +146,7 @@ final class HandsOffNode {
         thawed.stream().filter(record -> workers.of(record.name()).isIdle() && !context.reconfiguring(record.name()))
                 .forEach(record -> write(record.flagged(true, record.partial())));
         if (!thawed.isEmpty()) {
-            return Optional.of("to freeze " + thawed.getFirst().name());
+            return Optional.of("to " + Phrase.TO_PAUSE.mark() + " " + thawed.getFirst().name());
         }
         if (services.isEmpty() || !own().isFirm() && !absent().isEmpty()) {
             return Optional.empty();
@@ -188,7 +189,7 @@ final class HandsOffNode {
         if (frozen.isEmpty()) {
             store(context.self(), Reservation.NONE);
         }
-        return Optional.of("to unfreeze its services");
+        return Optional.of("to " + Phrase.TO_RESUME.mark() + " its services");
     }
 
     /** An incomplete table may lack the order that keeps the node paused. */
@@ -219,7 +220,8 @@ final class HandsOffNode {
         if (!Long.valueOf(version).equals(sent.put(record.name(), version))) {
             context.tell(new GroupMessage.Write(record, version, false, false, new Decisions(context).of(
                     context.record(record.name()), record, ServiceRequest.STOP, record.frozen() && record.is(STARTED)
-                            ? "its node is hands-off" : "its node is no longer hands-off"),
+                            ? "its node is " + Phrase.HANDS_OFF.mark()
+                            : "its node is no longer " + Phrase.HANDS_OFF.mark()),
                     context.note(record.name()).intent()));
         }
     }

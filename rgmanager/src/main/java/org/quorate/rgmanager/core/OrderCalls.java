@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
 
 /** The {@link OrderCall}s that the group delivers: what every member does about one, and the answer of one member. */
 final class OrderCalls {
@@ -139,12 +140,12 @@ final class OrderCalls {
         String node = ask.target() == 0 ? "all nodes" : context.nameOf(ask.target());
         return switch (call.kind()) {
             case BAN -> done(ask, "ban from " + node, hasMemberLeft(service) ? ""
-                    : "no member may run " + service + " now; see clustat --why " + service);
+                    : "no member may run " + service + " now; see " + Phrase.WHY.mark(service));
             case LIFT_BAN -> done(ask, "lift the ban from " + node, "");
             case RESET_FAILURES -> done(ask, "reset the failure counts",
                     new RefusalReasons(service, context).of(ServiceResult.FAILURE));
-            case UNMANAGE -> done(ask, "unmanage " + call.resource(), "");
-            case MANAGE -> done(ask, "manage " + call.resource(), "");
+            case UNMANAGE -> done(ask, Phrase.TO_UNMANAGE.mark() + " " + call.resource(), "");
+            case MANAGE -> done(ask, Phrase.TO_MANAGE.mark() + " " + call.resource(), "");
             case END_BANS, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
             case CHECK_SETTLED -> settling.verdict(call);
             case RESTART -> throw new AssertionError("a worker answers a restart");

@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
 
 /** The {@link ServiceOrder}s of clients on this node. Each is checked here, and then sent to all managers. */
 final class OrderRequests {
@@ -155,7 +156,8 @@ final class OrderRequests {
             refuse(client, ServiceResult.INVALID, name + " is ambiguous; write " + String.join(" or ", found));
         } else if (context.isUnit(service)) {
             refuse(client, ServiceResult.INVALID, service + " has no resource " + name + " in <primary>; for its"
-                    + " instances, use clusvcadm -R " + service + " -m NODE, or -Z");
+                    + " instances, use " + Phrase.RESTART_INSTANCES.mark(service) + ", or "
+                    + Phrase.PAUSE_OPTION.mark(service));
         } else {
             refuse(client, ServiceResult.INVALID, service + " has no resource " + name + "; it has " + (all.isEmpty()
                     ? "none" : all.stream().map(use -> use.resource().fullName()).collect(Collectors.joining(", "))));

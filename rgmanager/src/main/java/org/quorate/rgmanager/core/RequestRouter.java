@@ -42,6 +42,7 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
 
 /** Clients on this node and managers of other members: what they ask for, and their answers. */
 final class RequestRouter {
@@ -206,7 +207,7 @@ final class RequestRouter {
 
     private String notAgreed() {
         if (!context.quorate()) {
-            return "the cluster is not quorate; see cman_tool status for the votes that it lacks";
+            return "the cluster is not quorate; see " + Phrase.SHOW_VOTES.mark() + " for the votes that it lacks";
         }
         if (context.members().takesPart()) {
             return "the rgmanagers are still exchanging service states; try again";
@@ -293,7 +294,7 @@ final class RequestRouter {
     }
 
     private String asked(ServiceRequest request) {
-        return request.words() + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
+        return Phrase.verb(request) + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
     }
 
     String unknown(ServiceName service) {
@@ -392,7 +393,7 @@ final class RequestRouter {
             context.report(Weight.HARM, "#43: Service " + act.service() + " has failed; can not start.", answer.why());
         }
         if (answer.result().code() < 0 && context.configuration().has(act.service())) {
-            new Decisions(context).tellOnce(act.service(), "refused: " + act.request().words(),
+            new Decisions(context).tellOnce(act.service(), "refused: " + Phrase.verb(act.request()),
                     answer.result().text() + ": " + answer.why());
         }
         if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {

@@ -26,6 +26,7 @@ import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.whatif.ChangePreview;
 import org.quorate.system.Paths;
+import org.quorate.wording.Wording;
 
 /** {@code rg_test}: shows and tries what rgmanager makes of a cluster.conf. rg_test(8). */
 public final class RgTest {
@@ -155,7 +156,7 @@ public final class RgTest {
             ServiceConfiguration next = ServiceConfiguration.read(ClusterConfig.despiteErrors(now), rules);
             next.problems().forEach(err::println);
             ChangePreview.ifAllRan(ServiceConfiguration.read(ClusterConfig.despiteErrors(old), rules), next)
-                    .forEach(change -> change.lines(_ -> "").forEach(out::println));
+                    .forEach(change -> change.lines(_ -> "").stream().map(Wording.RHCS::text).forEach(out::println));
         });
     }
 

@@ -28,6 +28,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.whatif.StandInAgents.Call;
 import org.quorate.whatif.Remark;
 import org.quorate.wire.internal.Sighting;
+import org.quorate.wording.Phrase;
 
 /** The description of what one rehearsal did to each service: the calls of its agents, and where it ended. */
 final class RehearsedChanges {
@@ -87,7 +88,7 @@ final class RehearsedChanges {
                     : end.isDisabled() ? "its autostart is off" : whyDown(service));
         } else if (!now.has(service)) {
             return change.apply(was.node() != 0 && !stoppedWhole(service) ? Kind.ABANDONED : Kind.REMOVED,
-                    frozen.contains(service) ? "it is frozen" : "it is not in the new configuration");
+                    frozen.contains(service) ? "it is " + Phrase.FROZEN.mark() : "it is not in the new configuration");
         } else if (was.runs() && !end.runs() || was.node() != 0 && end.node() == 0) {
             return change.apply(Kind.STOPPED, joined(edit(service), whyDown(service)));
         } else if (copies.stream().anyMatch(seen -> seen.service().equals(service)
@@ -134,7 +135,8 @@ final class RehearsedChanges {
     /** A service that ran all the time, if perhaps not all of it. */
     private ServiceChange running(ServiceName service, List<ResourceChange> resources) {
         if (frozen.contains(service) && resources.isEmpty()) {
-            return new ServiceChange(service, Kind.UNTOUCHED, before.get(service).node(), "it is frozen", resources);
+            return new ServiceChange(service, Kind.UNTOUCHED, before.get(service).node(),
+                    "it is " + Phrase.FROZEN.mark(), resources);
         }
         var policy = policy(service)
                 .filter(one -> resources.stream().noneMatch(other -> other.resource().equals(one.resource())));
@@ -205,7 +207,7 @@ final class RehearsedChanges {
         if (end.isDisabled()) {
             return before.get(service).isDisabled() ? "it stays disabled" : "it is disabled";
         }
-        String reason = end.obstacle().orElseThrow().text();
+        String reason = end.obstacle().orElseThrow().marked();
         String detail = failures.detail(service, end);
         return "it stays down, because " + reason.substring(0, 1).toLowerCase(Locale.ROOT)
                 + reason.substring(1, reason.length() - 1) + (detail.isEmpty() ? "" : " (" + detail + ")");

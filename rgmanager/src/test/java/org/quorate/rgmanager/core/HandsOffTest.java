@@ -28,6 +28,7 @@ import org.quorate.api.rgmanager.ServiceOrder.HandsOff;
 import org.quorate.api.rgmanager.ServiceOrder.HandsOn;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.wording.Wording;
 
 /** The order "hands off", in both modes of processing. The world's agents fail a test that starts anything twice. */
 @ParameterizedClass(name = "central {0}")
@@ -153,6 +154,10 @@ class HandsOffTest {
 
         assertThat(cluster.act(UNFREEZE, "shop", 0).why()).contains("n2 is hands-off");
         assertThat(cluster.act(RELOCATE, "web", 2).why()).contains("hands-off");
+        world.wording = Wording.QUORATE;
+        assertThat(cluster.act(UNFREEZE, "shop", 0).why()).contains("n2 is paused; quorate resume n2 ends that");
+        assertThat(cluster.why("web").toString()).doesNotContain("hands-off", "clusvcadm", "relocate asked");
+        world.wording = Wording.RHCS;
         world.node(1).staysOff = true;
         world.crash(world.node(1));
         cluster.pass(30);

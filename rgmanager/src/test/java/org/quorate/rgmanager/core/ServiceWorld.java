@@ -121,7 +121,8 @@ final class ServiceWorld {
             Map<String, List<String>> lacking) {
         var state = snapshotIn(ask(new RgRequest.SnapshotQuery()));
         var history = state.outdated().values().stream().map(world::configuration).toList();
-        return ChangePreview.of(world.configuration(), state, OldDefinitions.of(state, history), next, orders, lacking);
+        return world.wording.all(Preview.class, ChangePreview.of(world.configuration(), state,
+                OldDefinitions.of(state, history), next, orders, lacking));
     }
 
     static ManagerSnapshot snapshotIn(RgReply reply) {

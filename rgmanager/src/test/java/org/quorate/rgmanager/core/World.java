@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Wording;
 
 /** Some nodes with their managers, a lock service, fencing and agents, all on virtual time and from one seed. */
 public final class World {
@@ -46,6 +47,7 @@ public final class World {
     final List<ServicesEffect.RunTheAgent> calls = new ArrayList<>();
     final List<ServicesEffect.RunTheAgent> probes = new ArrayList<>();
     final Map<Long, RgReply> answers = new LinkedHashMap<>();
+    Wording wording = Wording.RHCS;
 
     /** Makes each call into a core, so that a test can measure it. */
     Function<Supplier<List<ServicesEffect>>, List<ServicesEffect>> core = Supplier::get;
@@ -230,14 +232,15 @@ public final class World {
                 node.remembered = running;
                 node.rememberedVersion = version;
             }
-            case ServicesEffect.Answer(long client, var reply) -> answers.put(client, reply);
+            case ServicesEffect.Answer(long client, var reply) ->
+                    answers.put(client, wording.all(RgReply.class, reply));
             case ServicesEffect.StoreAttributes(var copy) -> node.at(node.diskDelay, () -> {
                 node.attributes = copy;
                 node.tell(new ServicesEvent.AttributesWritten(copy));
             });
             case ServicesEffect.RecordKeepers(long epoch, var keepers) ->
                     node.at(time.soon(3), () -> membership.record(epoch, keepers));
-            case ServicesEffect.AnswerFacts answer -> facts = answer.facts();
+            case ServicesEffect.AnswerFacts answer -> facts = wording.all(ServiceFacts.class, answer.facts());
             case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));
             case ServicesEffect.Say say -> {

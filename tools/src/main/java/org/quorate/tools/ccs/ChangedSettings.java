@@ -44,9 +44,18 @@ public final class ChangedSettings {
 
     /** A line for each difference between two well-formed files. */
     public static List<String> lines(Paths paths, byte[] before, byte[] after) {
+        return of(paths, before, after).map(Changed::line).toList();
+    }
+
+    /** The same without a word on the restarts of resources, which the preview of the services knows better. */
+    public static List<String> besidePreview(Paths paths, byte[] before, byte[] after) {
+        return of(paths, before, after).map(one -> one.live().orElse(Live.RESOURCE) == Live.RESOURCE
+                ? one.where() + ": " + one.what() : one.line()).map(line -> line.replaceFirst("^rm, ", "")).toList();
+    }
+
+    private static Stream<Changed> of(Paths paths, byte[] before, byte[] after) {
         return between(ClusterFile.parse(before).root().orElseThrow(), ClusterFile.parse(after).root().orElseThrow(),
-                SecretParameters.of(paths).in(XmlText.readable(before) + XmlText.readable(after))).stream()
-                .map(Changed::line).toList();
+                SecretParameters.of(paths).in(XmlText.readable(before) + XmlText.readable(after))).stream();
     }
 
     /** The differences without credentials, which include the parameters that agents have described as such. */

@@ -11,8 +11,6 @@ import org.quorate.wire.RefusedException;
 
 /** The running cluster that a change applies to, as cmand reports it. */
 final class RunningCluster {
-    private static final String NOT_QUORATE = "Cluster is not quorate.";
-
     private RunningCluster() {}
 
     /** The change of what runs, without its votes; nothing where no cmand answers or a file cannot be read. */
@@ -31,11 +29,14 @@ final class RunningCluster {
 
     /** What to do where an update is refused since there is no quorum; empty for another refusal. */
     static String remedy(Paths paths, Refused refused) {
-        if (!refused.what().endsWith(NOT_QUORATE)) {
+        if (!refused.code().equals("EPERM")) {
             return "";
         }
         try (var cman = CmanClient.connect(paths, "ccs_tool")) {
             var epoch = cman.status().present();
+            if (epoch.quorate()) {
+                return "";
+            }
             return "\n" + epoch.votes() + " votes are present, " + epoch.quorum() + " are needed: restore the links "
                     + "to the absent nodes and let them rejoin, or, if you are sure that they are off, run "
                     + "'cman_tool expected -e " + Math.max(1, epoch.votes()) + "' and repeat this command.";

@@ -12,6 +12,7 @@ import org.quorate.tools.service.Ties;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Preview;
+import org.quorate.wording.Wording;
 
 /**
  * The predicted effect of a new cluster.conf on the running cluster.
@@ -21,13 +22,13 @@ import org.quorate.whatif.Preview;
 public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
     /** For a dry run. */
     public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
-        return of(paths, current, Plan.update(next));
+        return of(paths, current, Plan.update(next), Wording.RHCS);
     }
 
     /** The same for a plan with a draft. */
-    public static UpdateEffect of(Paths paths, byte[] current, Plan plan) {
+    public static UpdateEffect of(Paths paths, byte[] current, Plan plan, Wording wording) {
         return of(paths, current, plan.draft(),
-                _ -> new PredictorProcess(paths, PredictorProcess.PATIENT).preview(plan));
+                _ -> new PredictorProcess(paths, PredictorProcess.PATIENT).in(wording).preview(plan));
     }
 
     /** For an update that goes ahead in any case, and should not wait for a prediction that can tell nothing. */

@@ -10,6 +10,8 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.RefusedException;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
 
 /** The services that an update of cluster.conf may have to wait for. */
 public final class BusyServices {
@@ -27,7 +29,8 @@ public final class BusyServices {
     public static List<String> beforeUpdate(Paths paths, String program, PrintStream err) {
         try (var _ = WaitReporter.start(program, err, () -> "the rgmanagers have not agreed on the services yet");
                 var rgmanager = RgClient.connect(paths, program)) {
-            return notes(rgmanager.agreedServices(), Instant.now());
+            return notes(rgmanager.agreedServices(), Instant.now()).stream().map(Wording.ofProgram(program)::text)
+                    .toList();
         } catch (IOException | RefusedException _) {
             // An update needs no rgmanager, and may be what repairs it.
             return List.of();
@@ -39,7 +42,7 @@ public final class BusyServices {
                 .filter(service -> now.getEpochSecond() - service.transition() >= SLOW_SECONDS)
                 .map(service -> "Note: " + service.name() + " has been " + service.state().text() + " for "
                         + (now.getEpochSecond() - service.transition()) + " s. If this update changes it, its node"
-                        + " applies the update when that is over; see clustat --why.")
+                        + " applies the update when that is over; see " + Phrase.WHY_ANY.mark() + ".")
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.StatusSocket;
+import org.quorate.wording.Wording;
 
 /** Asks the local rgmanager why a service is where it is. */
 public sealed interface ExplanationQuery {
@@ -17,8 +18,8 @@ public sealed interface ExplanationQuery {
     record Unknown(String line) implements ExplanationQuery {}
 
     /** Asks it. */
-    static ExplanationQuery ask(Paths paths, ServiceName service) {
-        try (var rgmanager = RgClient.at(StatusSocket.of(paths, "rgmanager"), "clustat")) {
+    static ExplanationQuery ask(Paths paths, ServiceName service, Wording wording) {
+        try (var rgmanager = RgClient.at(StatusSocket.of(paths, "rgmanager"), wording.program())) {
             return new Why(rgmanager.explain(service));
         } catch (IOException missing) {
             return new Unknown("cannot reach rgmanager on this node: "

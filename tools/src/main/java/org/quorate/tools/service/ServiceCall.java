@@ -15,6 +15,7 @@ import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wording.Wording;
 
 /** A connection to this node's rgmanager, for a request about a service. */
 public final class ServiceCall implements Closeable {
@@ -50,7 +51,8 @@ public final class ServiceCall implements Closeable {
      * @throws IOException if no answer comes; the request may have been carried out
      */
     public RgReply.Ended ask(RgRequest.Act act, PrintStream err) throws IOException {
-        try (var _ = WaitReporter.start(program, err, () -> ServiceWait.reason(paths, act.service()))) {
+        try (var _ = WaitReporter.start(program, err,
+                () -> ServiceWait.reason(paths, act.service(), Wording.ofProgram(program)))) {
             if (rgmanager.call(act, END) instanceof RgReply.Ended ended) {
                 return ended;
             }

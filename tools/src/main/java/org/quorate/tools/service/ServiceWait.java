@@ -3,24 +3,23 @@ package org.quorate.tools.service;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.system.Paths;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
 
 /** The reason why a request about a service has not been answered yet. */
 public final class ServiceWait {
-    /** Advice to run clusvcadm is of no use to somebody who is running it. */
-    private static final String TO_BE_ASKED = "clusvcadm ";
-
     private ServiceWait() {}
 
-    /** Asks rgmanager for it. */
-    public static String reason(Paths paths, ServiceName service) {
-        return switch (ExplanationQuery.ask(paths, service)) {
+    /** Asks rgmanager for it. Advice to give an order is of no use to somebody who is giving one. */
+    public static String reason(Paths paths, ServiceName service, Wording wording) {
+        return switch (ExplanationQuery.ask(paths, service, Wording.MARKS)) {
             case ExplanationQuery.Unknown(var line) -> line;
             case ExplanationQuery.Why(var why) when !why.ready() ->
                     "the resource managers are still exchanging service states";
             case ExplanationQuery.Why(var why) when why.waitsFor().isEmpty()
-                    || why.waitsFor().startsWith(TO_BE_ASKED) ->
+                    || Phrase.beginsWithOrder(why.waitsFor()) ->
                     state(why);
-            case ExplanationQuery.Why(var why) -> why.waitsFor();
+            case ExplanationQuery.Why(var why) -> wording.text(why.waitsFor());
         };
     }
 

@@ -7,6 +7,8 @@ import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
 
 /** Why a service is where it is, for people: {@code clustat --why}. */
 public final class WhyText {
@@ -27,7 +29,7 @@ public final class WhyText {
     }
 
     /** All of it. */
-    public String text() {
+    public String text(Wording wording) {
         state(explanation.record());
         if (!explanation.waitsFor().isEmpty()) {
             line("Waits for:   %s", explanation.waitsFor());
@@ -37,7 +39,7 @@ public final class WhyText {
         explanation.nodes().forEach(n -> line("  %-" + width + "s  %-7s  %-7s  %s", n.name(),
                 n.online() ? "online" : "offline", scoreOf(n), n.why()));
         text.append("\nPolicy:\n");
-        policy(explanation.policy());
+        policy(explanation.policy(), wording);
         text.append("\nRecent decisions, newest last:\n");
         if (explanation.decisions().isEmpty()) {
             text.append("  none recorded by any member\n");
@@ -68,7 +70,7 @@ public final class WhyText {
         return node.room() || node.score().equals("illegal") ? node.score() : "taken";
     }
 
-    private void policy(Explanation.Policy policy) {
+    private void policy(Explanation.Policy policy, Wording wording) {
         line("  failover domain:  %s", domainOf(policy));
         line("  recovery:         %s%s", policy.recovery(), policy.maxRestarts() == 0 ? ""
                 : "; " + policy.restarts() + " of " + policy.maxRestarts() + " restarts"
@@ -78,7 +80,7 @@ public final class WhyText {
         line("  exclusive:        %s", yes(policy.exclusive()));
         line("  depends on:       %s", policy.depend().isEmpty() ? "nothing"
                 : policy.depend() + " (" + policy.dependMode() + "), which is " + policy.dependState());
-        line("  frozen:           %s", yes(explanation.record().frozen()));
+        line("  %-17s %s", wording.text(Phrase.FROZEN.mark() + ":"), yes(explanation.record().frozen()));
         line("  starts locked:    %s", yes(explanation.locked()));
     }
 

@@ -4,6 +4,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.wording.Phrase;
 
 /** An event for the event master. */
 public sealed interface CentralEvent {
@@ -58,7 +59,7 @@ public sealed interface CentralEvent {
     record User(ServiceRequest request, ServiceName service, int target, boolean domain) implements CentralEvent {
         @Override
         public String line() {
-            return "clusvcadm asks for " + request.words() + " of " + service;
+            return Phrase.CALLER.mark() + " asks for " + Phrase.verb(request) + " of " + service;
         }
 
         /** Whether the service is to be stopped and stay so. */
@@ -79,7 +80,7 @@ public sealed interface CentralEvent {
     record Maintenance(int node, String name, boolean on) implements CentralEvent {
         @Override
         public String line() {
-            return name + (on ? " is in maintenance" : " is not in maintenance any more");
+            return name + (on ? " is " + Phrase.DRAINED.mark() : " is not " + Phrase.DRAINED.mark() + " any more");
         }
     }
 

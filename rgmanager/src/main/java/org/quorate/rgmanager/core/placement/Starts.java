@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.RetrySchedule;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.wording.Phrase;
 
 /** The {@link Target} of a service that nobody runs. */
 final class Starts {
@@ -88,7 +89,7 @@ final class Starts {
     }
 
     private Target halted() {
-        return new Wait(Reason.HALTED, "clusvcadm -e " + service + ", or a membership change; it does not start by"
+        return new Wait(Reason.HALTED, Phrase.START.mark(service) + ", or a membership change; it does not start by"
                 + " itself");
     }
 
@@ -112,8 +113,8 @@ final class Starts {
         var due = targets.tracks().of(service).since().plus(RetrySchedule.delay(note.rounds()));
         return !note.startDue() || !record.is(STOPPED) || !cluster.now().isBefore(due) ? Optional.empty()
                 : Optional.of(new Wait(Reason.RETRY, "the next attempt to start it, in "
-                        + cluster.now().until(due).toSeconds() + " s; clusvcadm -e " + service
-                        + " tries now, and -d ends the attempts", due));
+                        + cluster.now().until(due).toSeconds() + " s; " + Phrase.START.mark(service)
+                        + " tries now, and " + Phrase.STOP_OPTION.mark(service) + " ends the attempts", due));
     }
 
     /** Without this wait the first manager of a cold start would take all services. */
@@ -155,7 +156,8 @@ final class Starts {
         }
         return cluster.victims().isEmpty()
                 ? new MakeRoom(room.get().node(), others, "it gives way to " + service + ", which is more important")
-                : new Wait(Reason.FENCING, reasons.away(cluster.victims().getFirst()) + "; see fence_tool ls");
+                : new Wait(Reason.FENCING, reasons.away(cluster.victims().getFirst()) + "; see "
+                        + Phrase.SHOW_VICTIMS.mark());
     }
 
     /** The nodes that more important services are about to take. One that fails to start keeps its claim. */

@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.placement.Target.Wait;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.wording.Phrase;
 
 /** The function from the state of the cluster to the {@link Target} of each service. It changes nothing. */
 public record Targets(ClusterState cluster, Tracks tracks) {
@@ -128,7 +129,7 @@ public record Targets(ClusterState cluster, Tracks tracks) {
         var reasons = new RefusalReasons(service, cluster);
         if (cluster.record(service).frozen() || cluster.handsOffFor(service).isPresent()) {
             return Optional.of(new Wait(Reason.FROZEN, reasons.handsOff().map(why -> "an administrator: " + why)
-                    .orElse("clusvcadm -U " + service + ", since it is frozen")));
+                    .orElse(Phrase.RESUME.mark(service) + ", since it is " + Phrase.FROZEN.mark())));
         }
         if (cluster.locked()) {
             return Optional.of(new Wait(Reason.LOCKED, "the end of a lock: " + reasons.locked()));

@@ -13,6 +13,7 @@ import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Sighting;
+import org.quorate.wording.Phrase;
 
 /** The cluster state that a request may read. All of it may have changed at the next step. */
 public interface ClusterState {
@@ -117,12 +118,12 @@ public interface ClusterState {
     /** The order that keeps a service, or one of its units, off a node; to be read behind the node's name. */
     default Optional<String> ban(ServiceName unit, int node) {
         if (isHandsOff(node) && !isHandsOff(record(unit).holder())) {
-            return Optional.of("hands-off; clusvcadm --hands-on -m " + nameOf(node) + " ends that");
+            return Optional.of(Phrase.HANDS_OFF.mark() + "; " + Phrase.RESUME_NODE.mark(nameOf(node)) + " ends that");
         }
         var service = configuration().replicated().serviceOf(unit);
         return order(new OrderNames.Ban(service, node).name()).map(value -> "banned"
                 + OrderNames.Ban.end(value).map(end -> " until " + Instant.ofEpochSecond(end)).orElse("")
-                + "; clusvcadm --unban " + service + " -m " + nameOf(node) + " lifts that");
+                + "; " + Phrase.LIFT_BAN.mark(service, nameOf(node)) + " lifts that");
     }
 
     /** What was seen of a service or instance on the nodes; {@link SightingRules} says what follows from it. */
@@ -149,8 +150,8 @@ public interface ClusterState {
     default Optional<String> unmanaged(ServiceName service) {
         var paths = configuration().root(service).stream().flatMap(TreeNode::subtree).map(TreeNode::path)
                 .filter(path -> order(OrderNames.unmanaged(path)).isPresent()).toList();
-        return paths.stream().findFirst().map(first -> "clusvcadm --manage " + service + " --resource " + first
-                + "; unmanaged: " + String.join(", ", paths));
+        return paths.stream().findFirst().map(first -> Phrase.RESUME_RESOURCE.mark(service, first)
+                + "; " + Phrase.UNMANAGED.mark() + ": " + String.join(", ", paths));
     }
 
     /** Whether a node without a manager may have stored later orders than all managers. */

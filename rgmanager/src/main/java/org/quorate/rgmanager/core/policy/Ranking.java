@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.wording.Phrase;
 
 /**
  * The order of members for one service: by its rules, then its failover domain, then their load. The domain is asked as
@@ -65,7 +66,8 @@ public final class Ranking {
     }
 
     private Optional<String> bar(int node) {
-        return cluster.isMaintained(node) ? Optional.of(cluster.isEvacuating(node) ? "to be fenced" : "in maintenance")
+        return cluster.isMaintained(node)
+                ? Optional.of(cluster.isEvacuating(node) ? "to be fenced" : Phrase.DRAINED.mark())
                 : choice.rules().against(service, node);
     }
 

@@ -9,6 +9,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wording.Phrase;
 
 /** Why a request of clusvcadm for a service with instances is not carried out. */
 record AdminRefusals(Instances instances) {
@@ -63,7 +64,8 @@ record AdminRefusals(Instances instances) {
             return because(ServiceResult.TRY_AGAIN, "the configuration is changing; try again when that is over");
         }
         return context().victims().stream().findFirst()
-                .flatMap(victim -> because(ServiceResult.FENCING, reasons().away(victim) + "; see fence_tool ls"))
+                .flatMap(victim -> because(ServiceResult.FENCING, reasons().away(victim) + "; see "
+                        + Phrase.SHOW_VICTIMS.mark()))
                 .or(() -> unreachable(instances.head().holder()));
     }
 

@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.wording.Wording;
 
 /** The writes of this node to the table of attributes. */
 public final class AttributeWrites {
@@ -113,7 +114,7 @@ public final class AttributeWrites {
 
     /** Sets one of this manager's own attributes, or removes it. */
     public void keep(String name, Optional<String> value) {
-        var cut = value.map(text -> text.substring(0, Math.min(text.length(), LONGEST)));
+        var cut = value.map(Wording.RHCS::text).map(text -> text.substring(0, Math.min(text.length(), LONGEST)));
         if (!cut.equals(Optional.ofNullable(own.get(name)))) {
             own.compute(name, (_, _) -> cut.orElse(null));
             publish(name);

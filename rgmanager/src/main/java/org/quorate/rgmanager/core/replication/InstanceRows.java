@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Phrase;
 
 /** The instances of one service as people and agents see them. */
 record InstanceRows(Instances instances) {
@@ -78,7 +79,8 @@ record InstanceRows(Instances instances) {
             return new RefusalReasons(instances.service(), context()).away(node);
         }
         if (instances.recordOn(node).is(FAILED)) {
-            return "it could not be stopped; clusvcadm -c " + instances.service() + " -m " + context().nameOf(node)
+            return "it could not be stopped; "
+                    + Phrase.REPAIR_INSTANCE.mark(instances.service(), context().nameOf(node))
                     + " tries again";
         }
         if (!instances.isWanted()) {

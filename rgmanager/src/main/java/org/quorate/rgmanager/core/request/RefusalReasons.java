@@ -10,6 +10,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Suitability;
+import org.quorate.wording.Phrase;
 
 /**
  * Why something is refused for a service, in one line each: what is in the way, where, and what to do.
@@ -19,25 +20,28 @@ import org.quorate.rgmanager.core.policy.Suitability;
  */
 public record RefusalReasons(ServiceName service, ClusterState cluster) {
     String frozen() {
-        return handsOff().orElse(service + " is frozen; clusvcadm -U " + service + " unfreezes it");
+        return handsOff().orElse(service + " is " + Phrase.FROZEN.mark() + "; " + Phrase.RESUME.mark(service) + " "
+                + Phrase.TO_RESUME.mark() + "s it");
     }
 
     /** Why a service is frozen for the sake of its node, if it is. */
     public Optional<String> handsOff() {
-        return cluster.handsOffFor(service).map(node -> service + " is frozen, since " + cluster.nameOf(node)
-                + (cluster.isHandsOff(node) ? " is hands-off; clusvcadm --hands-on -m " + cluster.nameOf(node)
-                        + " ends that" : " was hands-off and has not taken it back; start the cluster there, or make"
-                        + " sure that it is off and run quorate resume " + cluster.nameOf(node) + " --off"));
+        return cluster.handsOffFor(service).map(node -> service + " is " + Phrase.FROZEN.mark() + ", since "
+                + cluster.nameOf(node)
+                + (cluster.isHandsOff(node) ? " is " + Phrase.HANDS_OFF.mark() + "; "
+                        + Phrase.RESUME_NODE.mark(cluster.nameOf(node)) + " ends that"
+                        : " was " + Phrase.HANDS_OFF.mark() + " and has not taken it back; start the cluster there, or"
+                        + " make sure that it is off and run quorate resume " + cluster.nameOf(node) + " --off"));
     }
 
     String failed(ServiceRecord record) {
         return service + " is failed: it could not be stopped"
                 + (record.lastOwner() == 0 ? "" : " on " + cluster.nameOf(record.lastOwner()))
-                + "; stop its resources there, then run clusvcadm -d " + service;
+                + "; stop its resources there, then run " + Phrase.STOP.mark(service);
     }
 
     String disabled() {
-        return service + " is disabled; clusvcadm -e " + service + " enables it";
+        return service + " is disabled; " + Phrase.START.mark(service) + " enables it";
     }
 
     /** What is being done with it, and where. */
@@ -62,15 +66,15 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     public String notFenced(int owner) {
         String node = cluster.nameOf(owner);
-        return node + ", where " + service + " ran, failed and is not fenced yet; see fence_tool ls, or make sure that "
-                + node + " is off and run fence_ack_manual " + node;
+        return node + ", where " + service + " ran, failed and is not fenced yet; see " + Phrase.SHOW_VICTIMS.mark()
+                + ", or make sure that " + node + " is off and run " + Phrase.CONFIRM_OFF.mark(node);
     }
 
     /** Why a service that runs is not stopped for a move while there are victims. */
     public String couldNotRestart() {
         return service + " keeps running where it is: it might not start again before "
                 + cluster.victims().stream().map(cluster::nameOf).collect(Collectors.joining(" and "))
-                + " is fenced; see fence_tool ls";
+                + " is fenced; see " + Phrase.SHOW_VICTIMS.mark();
     }
 
     String cancelled() {
@@ -116,8 +120,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     /** Why nothing is started on a node that somebody chose. */
     public String maintained(int node) {
-        return cluster.nameOf(node) + " is in maintenance and gets no services; ccs_tool maintenance "
-                + cluster.nameOf(node) + " off ends that";
+        return cluster.nameOf(node) + " is " + Phrase.DRAINED.mark() + " and gets no services; "
+                + Phrase.END_DRAIN.mark(cluster.nameOf(node)) + " ends that";
     }
 
     String notReady(int target, RequestStep.Answer ready) {
@@ -132,7 +136,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     public String dependency() {
         var other = new MemberChoice(cluster).decisiveDependency(service).orElseThrow();
         return service + " depends on " + other + ", which is " + cluster.record(other).state().text()
-                + "; clusvcadm -e " + other + " first";
+                + "; " + Phrase.START.mark(other) + " first";
     }
 
     /** Why a node cannot be reached as a member that runs services. */
@@ -152,8 +156,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     String didNotStop(String why) {
         return service + " could not be stopped on " + cluster.nameOf(cluster.self()) + because(why)
                 + (cluster.configuration().fencesAfterFailedStop(service)
-                        ? "; unless that node is fenced now (see clustat --why)," : ";")
-                + " stop its resources there, then run clusvcadm -d " + service;
+                        ? "; unless that node is fenced now (see " + Phrase.WHY_ANY.mark() + ")," : ";")
+                + " stop its resources there, then run " + Phrase.STOP.mark(service);
     }
 
     /** Nobody else may start it before somebody has looked. */
@@ -170,7 +174,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     /** What is disabled could not be started here, and nobody else is asked. */
     String notPutElsewhere(List<String> refusals) {
         return refusals.contains(disabled()) ? disabled() : nowhere(refusals) + "; a disabled service is not moved"
-                + " automatically, so choose a member with -m";
+                + " automatically, so choose a member " + Phrase.NODE_OPTION.mark();
     }
 
     /** Two things that went wrong one after the other. */
@@ -187,6 +191,6 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     /** It is an instance, which has no commands of its own. */
     public String isInstance() {
         return service + " is an instance; name " + cluster.configuration().replicated().serviceOf(service)
-                + ", and the node with -m";
+                + ", and the node " + Phrase.NODE_OPTION.mark();
     }
 }

@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.wording.Phrase;
 
 /** The first step of each request: the table of contents. */
 public final class RequestPlans {
@@ -146,7 +147,8 @@ public final class RequestPlans {
 
     private RequestStep freeze(ServiceContext context, boolean frozen) {
         var between = Answer.because(ServiceResult.TRY_AGAIN, context.reasons().isSo(context.record())
-                + "; it can be frozen and unfrozen when it is stopped, started or disabled");
+                + "; it can be " + Phrase.FROZEN.mark() + " and " + Phrase.UNFROZEN.mark()
+                + " when it is stopped, started or disabled");
         if (!context.record().is(STOPPED, STARTED, DISABLED)) {
             return between;
         }

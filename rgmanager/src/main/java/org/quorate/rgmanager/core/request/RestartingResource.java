@@ -8,6 +8,7 @@ import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
 
 /** The steps that restart one resource, with those nested in it. The record and the locks stay as they are. */
 final class RestartingResource {
@@ -23,7 +24,7 @@ final class RestartingResource {
         // A conditional start would also start a new resource, which may still run on another node.
         if (found.isEmpty() || all.stream().anyMatch(TreeNode::isNew)) {
             return Answer.because(ServiceResult.TRY_AGAIN, context.name() + " does not run by the present cluster.conf"
-                    + " yet; see clustat --why " + context.name());
+                    + " yet; see " + Phrase.WHY.mark(context.name()));
         }
         return against(found.get()).<RequestStep>map(refusal -> refusal).orElseGet(() -> new RequestStep.Decide(
                 "restart " + found.get().resource().fullName(), DecisionKind.BY_COMMAND, () -> stop(found.get())));
@@ -35,9 +36,11 @@ final class RestartingResource {
             return Optional.of(Answer.because(ServiceResult.TRY_AGAIN, context.reasons().locked()));
         }
         return use.subtree().filter(one -> cluster.isUnmanaged(one.path())).findFirst()
-                .map(one -> one.resource().fullName() + " is unmanaged; see clustat --why " + context.name())
+                .map(one -> one.resource().fullName() + " is " + Phrase.UNMANAGED.mark() + "; see "
+                        + Phrase.WHY.mark(context.name()))
                 .or(() -> use.subtree().filter(one -> one.state() == ResourceState.DISABLED).findFirst().map(one ->
-                        one.resource().fullName() + " was given up; clusvcadm -c " + context.name() + " starts it"))
+                        one.resource().fullName() + " was given up; " + Phrase.REPAIR.mark(context.name())
+                                + " starts it"))
                 .map(why -> Answer.because(ServiceResult.INVALID, why));
     }
 

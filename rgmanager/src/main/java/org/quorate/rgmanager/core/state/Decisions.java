@@ -20,6 +20,7 @@ import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.TypedDecision;
+import org.quorate.wording.Phrase;
 
 /** Records decisions about services for {@code clustat --why} and the verdict. Nothing is decided by it. */
 public final class Decisions {
@@ -103,7 +104,7 @@ public final class Decisions {
     private Optional<String> what(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {
         String here = " on " + context.nameOf(context.self());
         if (before.frozen() != after.frozen() && before.state() == after.state()) {
-            return Optional.of(after.frozen() ? "freeze" : "unfreeze");
+            return Optional.of((after.frozen() ? Phrase.TO_PAUSE : Phrase.TO_RESUME).mark());
         }
         return switch (after.state()) {
             case STARTING -> Optional.of("start" + here);

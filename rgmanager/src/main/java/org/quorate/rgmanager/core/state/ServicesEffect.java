@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Keepers;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Wording;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface ServicesEffect {
@@ -274,6 +275,11 @@ public sealed interface ServicesEffect {
      * @param known the words of RHCS that say so, for scripts that look for them; else empty
      */
     record Say(Weight weight, String line, String known) implements ServicesEffect {
+        public Say {
+            line = Wording.RHCS.text(line);
+            known = Wording.RHCS.text(known);
+        }
+
         /** What RHCS had no words for. */
         Say(Weight weight, String line) {
             this(weight, line, "");

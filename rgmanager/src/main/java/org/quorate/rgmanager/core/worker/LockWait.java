@@ -7,6 +7,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.wording.Phrase;
 
 /** A job's wait for the lock of its service, and each way in which that wait ends. */
 public final class LockWait {
@@ -91,6 +92,6 @@ public final class LockWait {
         }
         lock.dropUnlessInUse("timed out waiting for it");
         runner.go(own.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, start.why()
-                + "; try again when clustat shows that it is over")));
+                + "; try again when " + Phrase.SHOW_SERVICES.mark() + " shows that it is over")));
     }
 }

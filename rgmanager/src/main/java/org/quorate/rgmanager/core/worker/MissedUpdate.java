@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.wording.Phrase;
 
 /**
  * The updates that a service has missed here while it was frozen. On an order they are applied as any update is: the
@@ -86,7 +87,7 @@ public final class MissedUpdate {
     /** The first step of the job. */
     RequestStep begin() {
         if (!mayChange()) {
-            return new Answer(ServiceResult.ABORTED, 0, "it is frozen again, or has stopped");
+            return new Answer(ServiceResult.ABORTED, 0, "it is " + Phrase.FROZEN.mark() + " again, or has stopped");
         }
         mark();
         if (tree.root().orElseThrow().isMarked(Mark.NEEDSTOP) || InstanceChange.of(tree.kept().orElseThrow(),

@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wording.Phrase;
 
 /** The reason why a service's start waits, with the remedy. */
 public final class StartBlocker {
@@ -58,8 +59,8 @@ public final class StartBlocker {
     private Optional<String> reservedPart() {
         return context.configuration().parts(service).stream().flatMap(part -> context.parts().reserver(part)
                 .filter(node -> node != context.record(service).owner()).map(context::nameOf)
-                .map(node -> part + " may still be in use on " + node + ", which is hands-off; clusvcadm --hands-on -m "
-                        + node).stream()).findFirst();
+                .map(node -> part + " may still be in use on " + node + ", which is " + Phrase.HANDS_OFF.mark() + "; "
+                        + Phrase.RESUME_NODE.mark(node)).stream()).findFirst();
     }
 
     /**
@@ -97,13 +98,13 @@ public final class StartBlocker {
     private String whatToDo(ServiceName other) {
         var record = context.record(other);
         if (record.frozen()) {
-            return ", which is frozen; clusvcadm -U " + other;
+            return ", which is " + Phrase.FROZEN.mark() + "; " + Phrase.RESUME.mark(other);
         }
         if (record.is(FAILED)) {
-            return ", which could not be stopped; clusvcadm -d " + other;
+            return ", which could not be stopped; " + Phrase.STOP.mark(other);
         }
-        return " under an older cluster.conf; if this persists, run clusvcadm "
-                + (context.configuration().has(other) ? "-R " : "-d ") + other;
+        return " under an older cluster.conf; if this persists, run "
+                + (context.configuration().has(other) ? Phrase.RESTART : Phrase.STOP).mark(other);
     }
 
     private Optional<String> whyNotFenced() {
@@ -113,7 +114,8 @@ public final class StartBlocker {
 
     private String notFenced(List<Integer> victims) {
         String names = victims.stream().map(context::nameOf).collect(Collectors.joining(" and "));
-        return names + " failed and may still run it; see fence_tool ls, or make sure that it is off and run"
-                + " fence_ack_manual " + context.nameOf(victims.getFirst());
+        return names + " failed and may still run it; see " + Phrase.SHOW_VICTIMS.mark()
+                + ", or make sure that it is off and run "
+                + Phrase.CONFIRM_OFF.mark(context.nameOf(victims.getFirst()));
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.wording.Wording;
 
 /** The reasons given for refusals: member 1 is asked, 1 to 3 are online unless the row says otherwise. */
 class RefusalReasonsTest {
@@ -87,7 +88,9 @@ class RefusalReasonsTest {
         arrange(situation);
         var answer = ask(request);
         assertThat(answer.result().code()).as(answer.why()).isEqualTo(code);
-        assertThat(answer.why()).isEqualTo(why);
+        assertThat(Wording.RHCS.text(answer.why())).isEqualTo(why);
+        assertThat(Wording.QUORATE.text(answer.why())).as("quorate has no commands for -u and --stopped")
+                .doesNotContainPattern("clusvcadm (?!-u|.* --stopped)|clustat|_tool|_manual|frozen|maintenance");
     }
 
     @Test

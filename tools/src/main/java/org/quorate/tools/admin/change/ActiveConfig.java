@@ -18,6 +18,7 @@ import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Question;
 import org.quorate.whatif.Scenario;
+import org.quorate.wording.Wording;
 
 /** The cluster.conf that was in force when a command began. A later update by another makes its own fail. */
 public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
@@ -119,6 +120,6 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
     }
 
     private PredictorProcess predictor() {
-        return new PredictorProcess(paths, PredictorProcess.PATIENT);
+        return new PredictorProcess(paths, PredictorProcess.PATIENT).in(Wording.QUORATE);
     }
 }

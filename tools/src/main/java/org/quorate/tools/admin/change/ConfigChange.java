@@ -77,7 +77,7 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
             throw new WrongInput(inWords(errors.getFirst()) + (errors.size() == 1 || file.isEmpty() ? ""
                     : " (ccs_config_validate lists all " + errors.size() + " errors)"));
         }
-        var settings = ChangedSettings.lines(paths, before, next());
+        var settings = ChangedSettings.besidePreview(paths, before, next());
         var notes = new ArrayList<>(List.of("cluster.conf gets version " + (active.config().version() + 1)
                 + (settings.isEmpty() ? ", with the same settings." : ":")));
         settings.forEach(line -> notes.add("  " + line));
@@ -123,7 +123,10 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
             updated.troubles().forEach(trouble -> progress.println("Warning: it is not on the disk of " + trouble));
             tellCman(updated.to(), progress);
         } catch (RefusedException refused) {
-            throw new IOException(refused.getMessage(), refused);
+            int now = ActiveConfig.read(paths).config().version();
+            boolean overtaken = now != active.config().version() && refused.refused().code().equals("EINVAL");
+            throw new IOException(overtaken ? "somebody has applied version " + now + " meanwhile, so this change was"
+                    + " not made; look at 'quorate config history', then repeat it" : refused.getMessage(), refused);
         }
     }
 

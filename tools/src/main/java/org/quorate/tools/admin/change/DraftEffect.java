@@ -13,6 +13,7 @@ import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
+import org.quorate.wording.Wording;
 
 /** The effect of a valid draft on the running cluster: the members test it, and the predictor uses their results. */
 record DraftEffect(ActiveConfig active, byte[] draft) {
@@ -50,7 +51,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
     }
 
     private UpdateEffect predict(Plan plan) {
-        return UpdateEffect.of(active.paths(), active.draft().bytes(), plan);
+        return UpdateEffect.of(active.paths(), active.draft().bytes(), plan, Wording.QUORATE);
     }
 
     /** Asks whether all members would take the draft, and returns the programs that they miss for it. */

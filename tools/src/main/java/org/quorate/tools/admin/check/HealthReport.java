@@ -26,6 +26,7 @@ import org.quorate.system.Paths;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Risks;
 import org.quorate.wire.server.StatusSocket;
+import org.quorate.wording.Wording;
 
 /** The judgement of this node's view, as text and as JSON. */
 public record HealthReport(ClusterStatus status, Health health, long nowMs) {
@@ -38,7 +39,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
             return unread("permission denied; run it as root", nowMs);
         }
         try (var risks = new Risks.Begun(new PredictorProcess(paths,
-                        Collections.max(List.of(limit, PredictorProcess.PATIENT))));
+                        Collections.max(List.of(limit, PredictorProcess.PATIENT))).in(Wording.QUORATE));
                 var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             // root may read cluster.conf, and the daemons tell other users no secrets.
             var read = reader.read(nowMs, text -> text);

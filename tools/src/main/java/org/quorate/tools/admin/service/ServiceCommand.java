@@ -21,6 +21,7 @@ import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.Seconds;
 import org.quorate.tools.service.WhyText;
+import org.quorate.wording.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -155,14 +156,15 @@ public final class ServiceCommand {
             throws IOException {
         var paths = Paths.ofSystem();
         var name = Names.nameOf(Names.ofActive(paths).service(service));
-        var explanation = switch (ExplanationQuery.ask(paths, name)) {
+        var explanation = switch (ExplanationQuery.ask(paths, name, json ? Wording.RHCS : Wording.QUORATE)) {
             case ExplanationQuery.Why(var why) -> why;
             case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
         };
         var view = ClusterView.of(paths);
         var out = spec.commandLine().getOut();
         out.print(json ? new ClustatJson(view, new ClustatFilter(Optional.empty(), Optional.of(name.text()), false),
-                Optional.of(explanation)).document() : new WhyText(view, explanation, ClockText.local()).text());
+                Optional.of(explanation)).document()
+                : new WhyText(view, explanation, ClockText.local()).text(Wording.QUORATE));
         out.flush();
         return 0;
     }

@@ -62,7 +62,8 @@ public record PredictionReport(Prediction prediction) {
     /** The same with other words for its fate. */
     public static String line(Outcome outcome, String fate) {
         return (outcome.service() + " " + fate + (outcome.instances().isEmpty() ? ""
-                : "; instances on " + String.join(", ", outcome.instances())) + ". " + outcome.reason()).strip();
+                : "; instances on " + String.join(", ", outcome.instances())) + ". "
+                + Remark.forQuorate(outcome.reason())).strip();
     }
 
     /** To Nagios, a bar begins the performance data. */
@@ -83,7 +84,7 @@ public record PredictionReport(Prediction prediction) {
             var unattended = services(Outcome::runsUnattended);
             return unattended.isEmpty() ? "quorum is lost and all services stop"
                     : "quorum is lost" + named("going down", services(Outcome::goesDown))
-                            + named("running on hands-off nodes", unattended);
+                            + named("running on paused nodes", unattended);
         }
         if (prediction.notes().contains(Remark.NO_RGMANAGER.text())) {
             return "quorum holds; the services are unknown";

@@ -13,6 +13,7 @@ import org.quorate.whatif.Prediction;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Question;
 import org.quorate.whatif.Scenario;
+import org.quorate.wording.Wording;
 import picocli.CommandLine.Option;
 
 /** The options with which {@code quorate check} predicts a failure. */
@@ -44,7 +45,8 @@ public final class WhatIfOptions {
     /** Prints the prediction, and returns the exit status. */
     public int run(PrintWriter out, boolean json, boolean verbose, Duration daemonLimit) throws IOException {
         try {
-            var forecast = new PredictorProcess(Paths.ofSystem(), daemonLimit).ask(question());
+            var forecast = new PredictorProcess(Paths.ofSystem(), daemonLimit).in(json ? Wording.RHCS : Wording.QUORATE)
+                    .ask(question());
             var report = new PredictionReport(forecast.predictions().getFirst());
             out.println(json ? report.json() : report.text(verbose));
             return report.exitStatus();

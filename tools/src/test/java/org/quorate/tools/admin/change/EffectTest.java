@@ -45,7 +45,7 @@ class EffectTest {
                 List.of(), List.of(outcome), List.of()));
 
         assertThat(effect.objections()).isEmpty();
-        assertThat(effect.lines()).endsWith("service:web stays on n1. Its node is hands-off.",
+        assertThat(effect.lines()).endsWith("service:web stays on n1. Its node is paused.",
                 "No running service is interrupted.");
     }
 

@@ -50,7 +50,7 @@ class PredictionReportTest {
         var report = new PredictionReport(Prediction.of(new Scenario(List.of("n1"), false, false),
                 new Prediction.Votes(false, 1, 2), List.of(), List.of(paused, outcome("b", Fate.STOPS)), List.of()));
         assertThat(report.text(false)).startsWith("CRITICAL: without n1, quorum is lost; going down: service:b;"
-                + " running on hands-off nodes: service:a\n").endsWith("service:a stays on n2. Its node is hands-off.");
+                + " running on paused nodes: service:a\n").endsWith("service:a stays on n2. Its node is paused.");
     }
 
     @Test
