@@ -96,6 +96,9 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                     .map(one -> session.caller().root() ? one : one.with(Withheld.from(one.readiness()))).toList()));
         } else if (request instanceof InternalRequest.TestDraft draft && session.caller().root()) {
             session.replyInternal(id, loop.status().testDraft(members(), draft));
+        } else if (request instanceof InternalRequest.ResourcesQuery) {
+            var states = loop.status().resources();
+            session.replyInternal(id, session.caller().root() ? states.all(members()) : states.shared(members()));
         } else if (!(request instanceof InternalRequest.TestFencing)) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {

@@ -51,6 +51,8 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             if (!refusedAsUnknown(session, id)) {
                 session.replyInternal(id, loop.status().testOwnDraft(draft));
             }
+        } else if (request instanceof InternalRequest.ResourcesQuery) {
+            session.replyInternal(id, loop.status().resources().own());
         } else if (!(request instanceof InternalRequest.TestFencing)) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (!refusedAsUnknown(session, id)) {

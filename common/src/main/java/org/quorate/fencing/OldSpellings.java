@@ -47,7 +47,7 @@ public final class OldSpellings {
     }
 
     /** Today's name for an argument, however old its spelling is. */
-    static String current(String name) {
+    public static String current(String name) {
         return canonical(FORMERLY.getOrDefault(name, name));
     }
 

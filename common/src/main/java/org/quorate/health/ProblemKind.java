@@ -34,7 +34,8 @@ public enum ProblemKind {
                     + " If nodes are gone for good, see cman_tool expected."),
     NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
             "Its services start elsewhere once it is known to be off; started by hand, they could run"
-                    + " twice. If fencing keeps failing, cut its power and confirm that it is off."),
+                    + " twice. If fencing keeps failing, cut its power and confirm that it is off (quorate fence"
+                    + " confirm {0})."),
     NODE_CUT_OFF(Severity.CRITICAL, "{0} runs, but is cut off from {1}",
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",

@@ -3,6 +3,7 @@ package org.quorate.wording;
 import java.util.EnumSet;
 import java.util.Map;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
 
 /**
  * A state or a piece of advice inside a message. A daemon cannot know who will read a decision, so it writes a mark
@@ -14,6 +15,7 @@ public enum Phrase {
     UNFROZEN("unfrozen", "resumed"),
     HANDS_OFF("hands-off", "paused"),
     UNMANAGED("unmanaged", "paused"),
+    IS_FROZEN(ServiceResult.FROZEN.text(), "Failure"),
     DRAINED("in maintenance", "drained"),
 
     TO_START("enable", "start"),
@@ -74,6 +76,11 @@ public enum Phrase {
         var phrase = Map.of(ServiceRequest.ENABLE, TO_START, ServiceRequest.RELOCATE, TO_MOVE,
                 ServiceRequest.FREEZE, TO_PAUSE, ServiceRequest.UNFREEZE, TO_RESUME).get(request);
         return phrase == null ? request.words() : phrase.mark();
+    }
+
+    /** The same for a result. */
+    public static String result(ServiceResult result) {
+        return result == ServiceResult.FROZEN ? IS_FROZEN.mark() : result.text();
     }
 
     /** Whether a marked message begins with a command that changes the cluster. */

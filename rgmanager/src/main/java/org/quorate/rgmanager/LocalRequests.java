@@ -1,6 +1,7 @@
 package org.quorate.rgmanager;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,7 @@ import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.ResourceFact;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
@@ -76,6 +78,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
         if (request instanceof InternalRequest.FactsQuery) {
             eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
+        } else if (request instanceof InternalRequest.ResourcesQuery) {
+            eventQueue.accept(new ServicesEvent.ResourcesAsked(open(session, id)));
         } else if (!(request instanceof InternalRequest.Order(var order))) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {
@@ -124,6 +128,14 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         if (asked != null) {
             asked.session().replyInternal(asked.id(), new InternalReply.Facts(asked.session().caller().root()
                     ? asked.wording().all(ServiceFacts.class, facts) : Withheld.from(facts)));
+        }
+    }
+
+    /** The same for the resources. */
+    void answer(long question, List<ResourceFact> resources) {
+        var asked = open.remove(question);
+        if (asked != null) {
+            asked.session().replyInternal(asked.id(), new InternalReply.Resources(resources));
         }
     }
 

@@ -160,6 +160,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
             case ServicesEffect.AnswerFacts(long client, var facts) -> localRequests.answer(client, facts);
+            case ServicesEffect.AnswerResources(long client, var all) -> localRequests.answer(client, all);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
             case ServicesEffect.WakeAt(var when, ServicesEvent.ReportsLate late) -> loop.queueAt(when, late);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);

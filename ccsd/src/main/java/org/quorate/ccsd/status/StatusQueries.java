@@ -36,6 +36,7 @@ public final class StatusQueries {
     private final Supplier<Document> active;
     private final Supplier<NodeState> state;
     private final Peers peers;
+    private final ResourceStates resources;
     /** Guards the two fields below. Root never waits for it. */
     private final Object sharing = new Object();
     private List<MemberProbes> shared;
@@ -76,11 +77,17 @@ public final class StatusQueries {
         this.active = active;
         this.state = state;
         this.peers = peers;
+        resources = new ResourceStates(paths, self, peers);
     }
 
     /** Begins to ask the agents about a file that has become active. It does not wait. */
     public void prepare(Document document) {
         own.prepare(document.config());
+    }
+
+    /** The answers about resources. */
+    public ResourceStates resources() {
+        return resources;
     }
 
     /** The active configuration without secrets. */

@@ -34,6 +34,13 @@ public sealed interface InternalReply {
         }
     }
 
+    /** The resources of the services, parents first. */
+    record Resources(List<ResourceFact> all) implements InternalReply {
+        public Resources {
+            all = List.copyOf(all);
+        }
+    }
+
     /** What rgmanager knows; nothing while the managers have not agreed. */
     record Facts(ServiceFacts facts) implements InternalReply {}
 

@@ -39,6 +39,9 @@ public sealed interface InternalRequest {
     /** Asks rgmanager for {@link InternalReply.Facts}. */
     record FactsQuery() implements InternalRequest {}
 
+    /** Asks for {@link InternalReply.Resources}. The local ccsd completes its rgmanager's answer with the others'. */
+    record ResourcesQuery() implements InternalRequest {}
+
     /** An order of the client library for rgmanager. It travels by its own number, and gets an ordinary reply. */
     record Order(ServiceOrder order) implements InternalRequest {}
 }

@@ -394,7 +394,7 @@ final class RequestRouter {
         }
         if (answer.result().code() < 0 && context.configuration().has(act.service())) {
             new Decisions(context).tellOnce(act.service(), "refused: " + Phrase.verb(act.request()),
-                    answer.result().text() + ": " + answer.why());
+                    Phrase.result(answer.result()) + ": " + answer.why());
         }
         if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {
             answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), charge.warning(act)));

@@ -142,6 +142,8 @@ public final class Services {
             case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
             case ServicesEvent.FactsAsked(long client) ->
                     context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
+            case ServicesEvent.ResourcesAsked(long client) ->
+                    context.put(new ServicesEffect.AnswerResources(client, new ResourceFacts(context, workers).all()));
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
             case ServicesEvent.Configured(var next) -> probes.beforeUpdate(next, () -> configure(next));
             case ServicesEvent.EndAsked() -> endInOrder();

@@ -369,7 +369,7 @@ final class Rehearsal {
             case ServicesEffect.KillNode _, ServicesEffect.Reboot _ -> throw new IllegalStateException(effect.line());
             case ServicesEffect.JoinGroup _, ServicesEffect.LeaveGroup _, ServicesEffect.DropArrival _,
                     ServicesEffect.EndTheAgent _, ServicesEffect.TellScript _, ServicesEffect.EndScript _,
-                    ServicesEffect.AnswerFacts _,
+                    ServicesEffect.AnswerFacts _, ServicesEffect.AnswerResources _,
                     ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
                     ServicesEffect.End _ -> { /* no core waits for these */ }

@@ -28,6 +28,7 @@ import org.quorate.api.rgmanager.ServiceOrder.HandsOff;
 import org.quorate.api.rgmanager.ServiceOrder.HandsOn;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.wording.Wording;
 
 /** The order "hands off", in both modes of processing. The world's agents fail a test that starts anything twice. */
@@ -145,6 +146,18 @@ class HandsOffTest {
         give(new HandsOn(0, false), SUCCESS);
 
         assertThat(cluster.nodeOf("web")).as(cluster::story).isEqualTo(3);
+    }
+
+    @Test
+    void onlyItsHolderTellsTheStateOfAResource() {
+        start(4, WEB);
+        give(new HandsOff(2), SUCCESS);
+
+        world.node(2).tell(new ServicesEvent.ResourcesAsked(0));
+        cluster.pass(1);
+
+        assertThat(world.resources).map(one -> one.service().name() + " " + one.node() + " " + one.state())
+                .contains("web n1 UNKNOWN", "shop n2 STARTED");
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.ResourceFact;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Wording;
 
@@ -48,6 +49,7 @@ public final class World {
     final List<ServicesEffect.RunTheAgent> probes = new ArrayList<>();
     final Map<Long, RgReply> answers = new LinkedHashMap<>();
     Wording wording = Wording.RHCS;
+    List<ResourceFact> resources = List.of();
 
     /** Makes each call into a core, so that a test can measure it. */
     Function<Supplier<List<ServicesEffect>>, List<ServicesEffect>> core = Supplier::get;
@@ -241,6 +243,7 @@ public final class World {
             case ServicesEffect.RecordKeepers(long epoch, var keepers) ->
                     node.at(time.soon(3), () -> membership.record(epoch, keepers));
             case ServicesEffect.AnswerFacts answer -> facts = wording.all(ServiceFacts.class, answer.facts());
+            case ServicesEffect.AnswerResources answer -> resources = answer.all();
             case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));
             case ServicesEffect.Say say -> {

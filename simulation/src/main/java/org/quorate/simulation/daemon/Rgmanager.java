@@ -304,7 +304,8 @@ public final class Rgmanager {
             }
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));
-            case ServicesEffect.AnswerFacts _ -> throw new AssertionError("no simulated client asks for the facts");
+            case ServicesEffect.AnswerFacts _, ServicesEffect.AnswerResources _ ->
+                    throw new AssertionError("no simulated client asks for the facts");
             case ServicesEffect.AnswerAgent answer -> agentCalls.remove(answer.client()).accept(answer);
             case ServicesEffect.RunScript(long number, _, _, _) ->
                     process.at(node.now(), () -> on(new ServicesEvent.ScriptEnded(number, 1)));

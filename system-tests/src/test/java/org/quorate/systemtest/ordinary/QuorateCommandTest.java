@@ -224,6 +224,44 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void eachCommandAnswersInItsOwnWords() {
+        exits(0, "clusvcadm -r shop -m node2; clusvcadm -Z shop");
+        try {
+            assertThat(exits(0, "quorate status --full")).containsPattern("script:job +started +shop +node2 +paused");
+            assertThat(exits(1, "quorate service move shop node3")).contains("quorate service resume shop")
+                    .doesNotContain("clusvcadm", "frozen");
+            assertThat(exits(245, "clusvcadm -r shop")).contains("is frozen; clusvcadm -U service:shop unfreezes it");
+            assertThat(exits(0, "quorate service why shop")).contains("pause ordered").doesNotContain("clusvcadm");
+        } finally {
+            exits(0, "clusvcadm -U shop");
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void aWrongFencePasswordNeedsForceAndThenAConfirmation() {
+        assertThat(exits(0, "quorate fence list; quorate fence test node2")).contains("blade=2", "passed")
+                .doesNotContain("PASSW0RD");
+        assertThat(exits(2, "quorate fence confirm node2 --force")).contains("is a member");
+        String wrong = "echo hunter2 > /run/secret; quorate fence set switch -p /run/secret";
+        assertThat(exits(4, wrong)).contains("the test of switch for node2 failed").doesNotContain("hunter2");
+        exits(0, "clusvcadm -r shop -m node2; " + wrong + " --force");
+        Blade lost = cluster.nodes().get(1);
+
+        lost.powerOff();
+
+        cluster.await("the advice", () -> first().run("quorate", "status").out().contains("fence confirm node2"));
+        exits(4, "quorate fence confirm node2");
+        assertThat(exits(0, "quorate status --full")).containsPattern("script:job +unknown");
+        assertThat(cluster.owner()).isEmpty();
+        exits(0, "quorate fence confirm node2 --force");
+        assertThat(cluster.owner()).isPresent();
+        exits(0, "quorate fence set switch password=PASSW0RD");
+        lost.powerOn();
+        cluster.awaitHealth();
+    }
+
+    @Test
     void anyUserGetsTheStatusAndChangesNothing() {
         assertThat(Cluster.asNobody(first(), "quorate status; quorate config show; quorate service why shop").out())
                 .containsPattern("shop +started").contains("<clusternode", "Recent decisions")

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.agents.Agents;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.fence.FenceCommand;
 import org.quorate.tools.admin.service.ServiceCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -59,7 +60,9 @@ final class Completion implements Callable<Integer> {
             List<String> names = switch (next.label()) {
                 case "SERVICE" -> Names.ofActive(paths).services();
                 case "NODE" -> Names.ofActive(paths).nodes();
-                case "RESOURCE" -> ServiceCommand.resourceNames(Names.ofActive(paths), next.given().getFirst());
+                case "RESOURCE" -> next.given().isEmpty() ? List.of()
+                        : ServiceCommand.resourceNames(Names.ofActive(paths), next.given().getFirst());
+                case "DEVICE" -> FenceCommand.deviceNames(Names.ofActive(paths));
                 case "AGENT", "AGENT|KEY=VALUE" -> new Agents(paths).all().stream().map(Agents.Agent::shortName)
                         .distinct().toList();
                 default -> List.of();

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.cli.GarbledArguments;
+import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Spelling;
 import org.quorate.system.Version;
 import org.quorate.tools.admin.agents.AgentsCommand;
@@ -12,6 +14,7 @@ import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.check.AcceptCommand;
 import org.quorate.tools.admin.check.CheckCommand;
 import org.quorate.tools.admin.config.ConfigCommand;
+import org.quorate.tools.admin.fence.FenceCommand;
 import org.quorate.tools.admin.history.HistoryCommand;
 import org.quorate.tools.admin.history.LogProbe;
 import org.quorate.tools.admin.node.DaemonsCommand;
@@ -65,13 +68,17 @@ public final class Quorate {
     /** The same with only the sub-command that these words begin with, since each takes time to be read. */
     static CommandLine commandLine(List<String> words) {
         var all = List.of(StatusCommand.class, CheckCommand.class, HistoryCommand.class, ServiceCommand.class,
-                NodeCommand.class, ConfigCommand.class, HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
+                NodeCommand.class, FenceCommand.class, ConfigCommand.class,
+                HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
                 SetupCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
                 Completion.NextNames.class, PortProbe.class, FenceProbe.class, LogProbe.class);
         var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
         var line = new CommandLine(new Quorate());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        // Otherwise "stop" in "cluster stop" would be read as our command.
+        Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
+                .forEach(one -> one.getCommandSpec().parser().stopAtUnmatched(!one.getSubcommands().isEmpty()));
         return line.setExpandAtFiles(false).setPosixClusteredShortOptionsAllowed(false)
                 .setParameterExceptionHandler(Quorate::wrongUsage).setExecutionExceptionHandler(Quorate::failed);
     }
@@ -84,10 +91,13 @@ public final class Quorate {
                 known.add(name);
             }
         });
-        var near = wrong instanceof CommandLine.UnmatchedArgumentException unmatched
-                ? unmatched.getUnmatched().stream().findFirst().flatMap(word -> Spelling.near(word, known))
-                : Optional.<String>empty();
-        tell(command, wrong.getMessage() + "; "
+        var unknown = wrong instanceof CommandLine.UnmatchedArgumentException unmatched
+                ? unmatched.getUnmatched().stream().findFirst() : Optional.<String>empty();
+        var near = OtherVerbs.ours(List.of(words)).map(ours -> "did you mean 'quorate " + ours + "'?")
+                .or(() -> unknown.flatMap(word -> Spelling.near(word, known)));
+        // picocli's own message would repeat all further words, and so a password.
+        tell(command, unknown.filter(word -> !command.getSubcommands().isEmpty() && !word.startsWith("-"))
+                .map(word -> "there is no command " + Problem.quoted(word)).orElse(wrong.getMessage()) + "; "
                 + near.orElse("see '" + command.getCommandSpec().qualifiedName() + " --help'"), List.of(words));
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }

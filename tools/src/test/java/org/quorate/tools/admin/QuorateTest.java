@@ -4,10 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.health.ProblemKind;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
 
 class QuorateTest {
+    @Test
+    void everyAdvisedCommandExists() {
+        var advised = Stream.of(OtherVerbs.TABLE.lines().map(line -> line.split(": ", 2)[0]),
+                Stream.of(ProblemKind.values()).map(kind -> String.join(" ", kind.ofCluster("a", "b", "c").command())),
+                Stream.of(Phrase.values()).map(phrase -> Wording.QUORATE.text(phrase.mark("a", "b")))
+                        .filter(text -> text.startsWith("quorate ")).map(text -> text.split(" ", 2)[1]));
+        var quorate = Quorate.commandLine();
+
+        assertThat(advised.flatMap(some -> some).filter(line -> !line.isEmpty())).allSatisfy(line ->
+                assertThat(quorate.parseArgs((line + " --help").split(" ")).asCommandLineList())
+                        .allMatch(command -> command.getUnmatchedArguments().isEmpty())
+                        .last().matches(command -> command.getSubcommands().isEmpty()));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         frobnicate                                      | frobnicate
@@ -24,6 +43,12 @@ class QuorateTest {
         setup shop a b -a fence_x -o ip=1               | cannot tell a from another node
         setup shop a -a fence_x -p /dev/null            | cannot read a password
         setup shop a -t 0                               | at least 1 second
+        node standby a                                  | no command "standby"; did you mean 'quorate node drain'?
+        resource cleanup web                            | did you mean 'quorate service clear'?
+        cluster node add a                              | no command "cluster"; did you mean 'quorate node add'?
+        stonith update pdu password=hunter2             | did you mean 'quorate fence set'?
+        fence set pdu password hunter2                  | is not KEY=VALUE
+        service add web ip --before x --after y         | either --before or --after
         stauts                                          | did you mean "status"?
         service stpo web                                | did you mean "stop"?
         node drain a --dryrun                           | did you mean "--dry-run"?

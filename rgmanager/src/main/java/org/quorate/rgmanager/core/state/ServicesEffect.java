@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Keepers;
+import org.quorate.wire.internal.ResourceFact;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Wording;
 
@@ -234,6 +235,14 @@ public sealed interface ServicesEffect {
 
     /** A client is to get the facts. */
     record AnswerFacts(long client, ServiceFacts facts) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
+    /** A client is to get the states of the resources. */
+    record AnswerResources(long client, List<ResourceFact> all) implements ServicesEffect {
         @Override
         public String line() {
             return "";

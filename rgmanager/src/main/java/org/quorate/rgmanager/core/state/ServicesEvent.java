@@ -118,6 +118,9 @@ public sealed interface ServicesEvent {
     /** A client on this node asks for the facts that the verdict needs. */
     record FactsAsked(long client) implements ServicesEvent {}
 
+    /** A client asks for the states of all resources. */
+    record ResourcesAsked(long client) implements ServicesEvent {}
+
     /** So long a client should wait for the managers to agree, if it still does. */
     record PatienceOver(long client) implements ServicesEvent {}
 

@@ -15,6 +15,8 @@ import org.quorate.tools.cli.Table;
 /** The entries of all nodes in the order of their times. What several have logged at once about all stands once. */
 record Incidents(List<Event> events) {
     private static final long SAME_MS = 2000;
+    /** The rgmanagers log a common change when the group delivers it. */
+    private static final long DELIVERY_MS = 400;
     private static final long PAUSE_MS = 60_000;
 
     /** An entry, and the nodes that have logged it. */
@@ -26,15 +28,20 @@ record Incidents(List<Event> events) {
         all.sort(Comparator.comparingLong(one -> one.getValue().atMs()));
         var events = new ArrayList<Event>();
         var latest = new HashMap<List<String>, Event>();
+        var lastCommonMs = new HashMap<String, Long>();
         for (var one : all) {
             var entry = one.getValue();
             var key = List.of(entry.daemon(), entry.text());
             var same = latest.get(key);
-            // Two starts of a service in one line would look like two owners.
-            if (same == null || entry.daemon().equals("rgmanager") || entry.atMs() - same.entry().atMs() > SAME_MS
+            boolean ofServices = entry.daemon().equals("rgmanager");
+            // Two starts of a service in one line would look like two owners. All nodes log the stop between them.
+            if (same == null || entry.atMs() - same.entry().atMs() > (ofServices ? DELIVERY_MS : SAME_MS)
+                    || (ofServices && lastCommonMs.getOrDefault(one.getKey(), 0L) > same.entry().atMs())
                     || !same.nodes().add(one.getKey())) {
                 events.add(new Event(entry, new TreeSet<>(List.of(one.getKey()))));
                 latest.put(key, events.getLast());
+            } else if (ofServices) {
+                same.nodes().forEach(node -> lastCommonMs.merge(node, same.entry().atMs(), Math::max));
             }
         }
         return new Incidents(events);

@@ -8,9 +8,9 @@ import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -44,7 +44,7 @@ public final class LogProbe implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var out = new StringBuilder(CLOCK + System.currentTimeMillis() + "\n");
-        var newest = new PriorityQueue<>(Comparator.comparingLong(LogEntry::atMs));
+        var newest = new ArrayList<LogEntry>();
         boolean cut = false;
         for (Path file : files(Paths.ofSystem())) {
             try (var lines = open(file)) {
@@ -52,13 +52,22 @@ public final class LogProbe implements Callable<Integer> {
                     LogEntry.ofLogged(line, ZoneId.systemDefault())
                             .filter(entry -> entry.atMs() >= sinceMs && (verbose || !entry.isRoutine()))
                             .ifPresent(newest::add);
-                    cut |= newest.size() > MOST_ENTRIES && newest.poll() != null;
+                    cut |= newest.size() > 2 * MOST_ENTRIES && dropOldest(newest);
                 }
             }
         }
+        cut |= dropOldest(newest);
         newest.forEach(entry -> out.append(entry.sent()).append('\n'));
         System.out.print(cut ? out + CUT + "\n" : out);
         return 0;
+    }
+
+    /** The lines of one millisecond keep their order. Returns whether there were too many. */
+    private static boolean dropOldest(List<LogEntry> entries) {
+        entries.sort(Comparator.comparingLong(LogEntry::atMs));
+        int surplus = Math.max(0, entries.size() - MOST_ENTRIES);
+        entries.subList(0, surplus).clear();
+        return surplus > 0;
     }
 
     /** The logs with their rotated copies, unless those are older than the time asked for. */

@@ -108,7 +108,7 @@ final class NodeChanges {
                 _ -> {
                     if (new FenceNode(LocalAgents.begin(ActiveConfig.PROGRAM), System.err, System.err)
                             .run(List.of(node)) != 0) {
-                        throw new IOException(node + " was not fenced; fence_check tests its devices");
+                        throw new IOException(node + " was not fenced; 'quorate fence test' tests its devices");
                     }
                 });
     }

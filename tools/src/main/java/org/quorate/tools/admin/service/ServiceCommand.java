@@ -51,10 +51,17 @@ public final class ServiceCommand {
             footer = "%nExample: quorate service add web ip address=192.168.100.30 systemd unit=nginx.service")
     int add(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "AGENT|KEY=VALUE", description = "The settings"
-                    + " before the first agent are the service's.") List<String> words)
-            throws IOException, InterruptedException {
+                    + " before the first agent are the service's.") List<String> words,
+            @Option(names = "--before", paramLabel = RESOURCE, description = "Start them right before this one.")
+            Optional<String> before,
+            @Option(names = "--after", paramLabel = RESOURCE, description = "Start them right after it, and not last.")
+            Optional<String> after) throws IOException, InterruptedException {
+        if (before.isPresent() && after.isPresent()) {
+            throw new WrongInput("give either --before or --after");
+        }
+        var place = before.or(() -> after).map(resource -> new ServiceDrafts.Place(resource, before.isPresent()));
         var parsed = ResourceWords.parse(ServiceName.parse(service).name(), words, new Agents(Paths.ofSystem()));
-        return edit(options, "add", service, drafts -> drafts.add(parsed));
+        return edit(options, "add", service, drafts -> drafts.add(parsed, place));
     }
 
     @Command(name = "remove", description = "Stop a service, or one of its resources, and remove it.")

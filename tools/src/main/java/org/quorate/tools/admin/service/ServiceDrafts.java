@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
 import org.quorate.api.rgmanager.ServiceName;
@@ -24,8 +26,11 @@ record ServiceDrafts(Draft file, String service) {
     private static final String ACTION = "action";
     private static final String[] DOMAINS = {"rm", "failoverdomains"};
 
-    /** Creates the service if it is new. Each resource is nested in the last one, so that it starts after it. */
-    Draft add(ResourceWords words) throws WrongInput {
+    /** A place in the order of the start: right before a resource, or right after it. */
+    record Place(String resource, boolean before) {}
+
+    /** Creates the service if it is new, and adds the resources that it lacks. Without a place, they start last. */
+    Draft add(ResourceWords words, Optional<Place> place) throws WrongInput {
         var draft = file.withSection("rm");
         if (draft.names().findService(service).isEmpty()) {
             var name = ServiceName.parse(service);
@@ -36,26 +41,32 @@ record ServiceDrafts(Draft file, String service) {
                     NewElement.of(name.type()).with("name", name.name())));
         }
         draft = new ServiceDrafts(draft, service).set(Optional.empty(), words.settings());
+        var order = new StartOrder(draft, service).elements();
+        int position = place.isEmpty() ? order.size() - 1
+                : order.indexOf(use(draft.names(), place.get().resource())) - (place.get().before() ? 1 : 0);
         for (var resource : words.resources()) {
-            draft = draft.edited((edit, names) -> {
-                var root = names.service(service);
-                if (!has(root, resource)) {
-                    edit.append(resource.name().equals(ServiceSettings.PRIMARY) ? root : last(root), resource);
-                }
-            });
+            boolean primary = resource.element().name().equals(ServiceSettings.PRIMARY);
+            var start = new StartOrder(draft, service);
+            int present = start.elements().stream().map(resource::matches).toList().indexOf(true);
+            if (place.isPresent() && primary) {
+                throw new WrongInput("the primary's part always starts last; leave out the word 'primary'");
+            } else if (present < 0) {
+                draft = primary ? draft.edited((edit, names) -> edit.append(names.service(service), resource.element()))
+                        : start.insertAfter(position, resource.named(takenNames(draft)));
+                position++;
+            } else if (place.isPresent() && place.get().before() == (present > position)) {
+                throw new WrongInput(service + " has that " + resource.element().name() + " at another place; remove"
+                        + " it first, or use 'quorate config edit'");
+            } else {
+                position = Math.max(position, present);
+            }
         }
         return draft;
     }
 
-    /** So the same command can be given twice. */
-    private static boolean has(Element root, NewElement resource) {
-        return resources(root).anyMatch(one -> one.name().equals(resource.name()) && resource.attributes().stream()
-                .allMatch(setting -> one.attribute(setting.name()).equals(Optional.of(setting.value()))));
-    }
-
-    private static Element last(Element parent) {
-        return parent.children().reversed().stream().filter(child -> !child.name().equals(ACTION)).findFirst()
-                .map(ServiceDrafts::last).orElse(parent);
+    private static Set<String> takenNames(Draft draft) throws WrongInput {
+        return draft.names().root().children("rm").flatMap(ServiceDrafts::resources).map(ServiceDrafts::nameOf)
+                .collect(Collectors.toSet());
     }
 
     /** Removes the service, or one resource. What is nested in a resource takes its place. */

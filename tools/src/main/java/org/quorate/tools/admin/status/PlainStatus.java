@@ -12,10 +12,11 @@ public final class PlainStatus {
 
     /** Shows the status and returns the exit status, if the words are such a command line. */
     public static OptionalInt run(List<String> words, PrintStream out) {
-        if (words.indexOf("status") != 0 || !Set.of("--json", "--all").containsAll(words.subList(1, words.size()))) {
+        if (words.indexOf("status") != 0
+                || !Set.of("--json", "--all", "--full").containsAll(words.subList(1, words.size()))) {
             return OptionalInt.empty();
         }
-        var screen = StatusScreen.read(Paths.ofSystem(), words.contains("--all"));
+        var screen = StatusScreen.read(Paths.ofSystem(), words.contains("--all"), words.contains("--full"));
         out.print(words.contains("--json") ? screen.json() : screen.text());
         return OptionalInt.of(screen.exitStatus());
     }

@@ -23,6 +23,9 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--all", description = "List every service, however many there are.")
     private boolean all;
 
+    @Option(names = "--full", description = "Also list each resource with its state.")
+    private boolean full;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -34,7 +37,7 @@ public final class StatusCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         String shown = "";
         while (true) {
-            var screen = StatusScreen.read(Paths.ofSystem(), all);
+            var screen = StatusScreen.read(Paths.ofSystem(), all, full);
             String text = json ? screen.json() : screen.text();
             if (!text.equals(shown)) {
                 out.print(watch && !json && StatusScreen.isTerminal() ? CLEAR + text

@@ -1,8 +1,11 @@
 package org.quorate.tools.admin.status;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,17 +23,23 @@ import org.quorate.tools.cli.Table;
  * A report as {@code quorate status} prints it. It needs no picocli, whose start would take longer than all else.
  *
  * @param all whether services that simply run are listed even if there are many
+ * @param resources empty unless they are asked for
  */
-public record StatusScreen(HealthReport report, boolean all, boolean colour) {
+record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<ResourceRows> resources) {
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
     private static final int MOST_SERVICES = 20;
-    private static final List<String> GOOD = List.of("member", "started", "primary", "replica");
-    private static final List<String> BAD = List.of("lost", "failed", "stopped", "unknown");
+    private static final List<String> GOOD = List.of("member", "started", "primary", "replica", "promoted");
+    private static final List<String> BAD = List.of("lost", "failed", "stopped", "unknown", "given-up");
+
+    StatusScreen(HealthReport report, boolean all, boolean colour) {
+        this(report, all, colour, Optional.empty());
+    }
 
     /** The state now. The launcher says whether standard output is a terminal. */
-    public static StatusScreen read(Paths paths, boolean all) {
-        return new StatusScreen(HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()), all,
-                isTerminal() && System.getenv().getOrDefault("NO_COLOR", "").isEmpty());
+    public static StatusScreen read(Paths paths, boolean all, boolean full) {
+        return new StatusScreen(HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()), all || full,
+                isTerminal() && System.getenv().getOrDefault("NO_COLOR", "").isEmpty(),
+                full ? Optional.of(ResourceRows.read(paths)) : Optional.empty());
     }
 
     static boolean isTerminal() {
@@ -50,18 +59,31 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
             var quorum = status.quorum();
             lines.add("");
             lines.add("Cluster " + status.cluster() + " is " + (quorum.quorate() ? "quorate" : "not quorate") + " with "
-                    + quorum.votes() + " of " + quorum.expected() + " votes, at version " + status.configVersion()
+                    + quorum.votes() + " of " + allVotes() + " votes, at version " + status.configVersion()
                     + " of cluster.conf.");
             lines.addAll(table(List.of("Node", "State", "Notes"), status.nodes().stream().map(this::row).toList()));
             lines.addAll(services());
+            resources.filter(_ -> !status.services().isEmpty()).ifPresent(known -> lines.addAll(known.all().isEmpty()
+                    ? List.of("", "No resources are known on this node.")
+                    : table(ResourceRows.HEAD, known.rows(status))));
         }
         return String.join("\n", lines) + "\n";
     }
 
+    /** Two-node mode and an override expect fewer votes than there are. */
+    private int allVotes() {
+        var status = report.status();
+        return Math.max(status.quorum().expected(),
+                status.nodes().stream().mapToInt(ClusterStatus.Node::votes).sum() + status.quorum().deviceVotes());
+    }
+
     private List<String> verdict() {
         var worst = report.health().worst();
-        var lines = new ArrayList<>(worst != Severity.NOTICE ? report.text(false).lines().toList()
-                : List.of("OK: no problem now; 'quorate check' also predicts the failure of each node"));
+        var lines = new ArrayList<>(report.text(false).lines().toList());
+        if (worst == Severity.NOTICE) {
+            lines.set(0, "OK: no problem now; 'quorate check' also predicts the failure of each node");
+        }
+        lines.addAll(idleAcceptances());
         int colon = lines.getFirst().indexOf(':');
         lines.set(0, painted(lines.getFirst().substring(0, colon), switch (worst) {
             case NOTICE, BUSY -> Paint.GREEN;
@@ -69,6 +91,15 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
             case CRITICAL, UNKNOWN -> Paint.RED;
         }) + lines.getFirst().substring(colon));
         return lines;
+    }
+
+    /** The acceptances whose warnings have ended, or are found only by a prediction. */
+    private List<String> idleAcceptances() {
+        return report.status().evidence().accepted().stream()
+                .filter(one -> report.health().problems().stream()
+                        .noneMatch(problem -> problem.accepted() && one.covers(problem.kind(), problem.names())))
+                .map(one -> Table.printable("accepted: " + one.kind() + " " + one.names() + " until "
+                        + Instant.ofEpochMilli(one.untilMs()) + ": " + one.reason())).toList();
     }
 
     private List<String> row(ClusterStatus.Node node) {
@@ -181,7 +212,7 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
     public String json() {
         var status = report.status();
         var quorum = status.quorum();
-        return JsonText.of(JsonText.object("name", status.cluster(), "node", status.node(),
+        var document = new LinkedHashMap<>(JsonText.object("name", status.cluster(), "node", status.node(),
                 "verdict", report.health().verdict(), "configVersion", status.configVersion(),
                 "quorum", JsonText.object("quorate", quorum.quorate(), "votes", quorum.votes(),
                         "needed", quorum.needed(), "expected", quorum.expected()),
@@ -191,7 +222,9 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                 "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
                         "rgmanager", one.rgmanager(), "drained", one.maintenance(),
                         "paused", status.isHandsOff(one.name()))).toList(),
-                "servicesKnown", status.servicesKnown(),
+                "servicesKnown", status.servicesKnown(), "startsLocked", status.locked(),
+                "accepted", status.evidence().accepted().stream().map(one -> JsonText.object("kind", one.kind(),
+                        "names", one.names(), "untilMs", one.untilMs(), "reason", one.reason())).toList(),
                 "services", status.services().stream().map(one -> JsonText.object("name", one.name(),
                         "state", status.stateOf(one), "node", one.owner(), "paused", one.frozen(),
                         "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs(),
@@ -203,5 +236,7 @@ public record StatusScreen(HealthReport report, boolean all, boolean colour) {
                 "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
                         "node", one.node(), "state", one.state(), "role", one.role(),
                         "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));
+        resources.ifPresent(known -> document.put("resources", known.json(status)));
+        return JsonText.of(document);
     }
 }

@@ -45,6 +45,20 @@ class IncidentsTest {
                 "    0.0 s  n1  dlmd  WARN: cannot reach n2");
     }
 
+    @Test
+    void aCommonLineStandsOnceAndTwoQuickStartsStayApart() {
+        var incidents = Incidents.of(Map.of("n1", log(ZoneOffset.UTC, """
+                03:00:00.000 rgmanager INFO  started
+                03:00:00.050 rgmanager INFO  is stopped
+                """), "n2", log(ZoneOffset.UTC, """
+                03:00:00.060 rgmanager INFO  is stopped
+                03:00:00.100 rgmanager INFO  started
+                """)));
+
+        assertThat(incidents.events()).map(event -> event.nodes() + " " + event.entry().text())
+                .containsExactly("[n1] started", "[n1, n2] is stopped", "[n2] started");
+    }
+
     @ParameterizedTest
     @CsvSource({"30m, 2030-01-31T11:30:00Z", "2030-01-30, 2030-01-29T23:00:00Z",
         "' 2030-01-31  03:00', 2030-01-31T02:00:00Z", "99999d, 1970-01-01T00:00:00Z"})

@@ -57,8 +57,12 @@ class ServiceDraftsTest {
     }
 
     private Draft add(ServiceDrafts drafts, String words) throws WrongInput {
+        return add(drafts, words, Optional.empty());
+    }
+
+    private Draft add(ServiceDrafts drafts, String words, Optional<ServiceDrafts.Place> place) throws WrongInput {
         var agents = new Agents(new Paths(root));
-        return drafts.add(ResourceWords.parse(drafts.service(), List.of(words.split(" ")), agents));
+        return drafts.add(ResourceWords.parse(drafts.service(), List.of(words.split(" ")), agents), place);
     }
 
     private static String shape(Element element) {
@@ -72,6 +76,7 @@ class ServiceDraftsTest {
         ip address=10.0.0.2 systemd unit=a | (ip address=10.0.0.2 (systemd name=db-systemd unit=a))
         recovery=relocate IPaddr2 name=vip | recovery=relocate (ocf name=vip provider=heartbeat type=IPaddr2)
         ocf:pacemaker:Dummy a=<&"=          | (ocf name=db-Dummy provider=pacemaker type=Dummy a=<&"=)
+        script file=a script file=b         | (script name=db-script file=a (script name=db-script-2 file=b))
         postgres primary ip address=1       | (postgres name=db-postgres, primary (ip address=1))
         """)
     void aNewServiceHasItsResourcesNestedInOrder(String words, String expected) throws WrongInput {
@@ -99,6 +104,33 @@ class ServiceDraftsTest {
 
         assertThat(shape(draft.names().service("web"))).endsWith("script name=app file=/app (systemd name=u unit=u)))");
         assertThat(new String(draft.bytes(), UTF_8)).contains("<!-- the shop -->");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # the service has script s and ip i, of which i starts first
+        systemd name=x           |   | false | (script s (systemd x), ip i)
+        systemd name=x           | s | true  | (script s, ip i (systemd x))
+        fs name=x systemd name=y | i | false | (script s, ip i (fs x (systemd y)))
+        fs name=x systemd name=y | i | true  | (fs x (systemd y), script s, ip i)
+        ip address=x             | i | true  | (ip x, script s, ip i)
+        systemd name=x           | i | true  | (systemd x (ip i, script s))
+        """)
+    void aResourceStartsAtItsPlace(String words, String other, boolean before, String expected) throws WrongInput {
+        var place = Optional.ofNullable(other).map(name -> new ServiceDrafts.Place(name, before));
+
+        var once = add(of("<rm><service name='w'><script name='s'/><ip address='i'/></service></rm>", "w"), words,
+                place);
+
+        assertThat(shape(once.names().service("w")).replaceAll("\\w+=", "")).isEqualTo("service w " + expected);
+        assertThat(add(new ServiceDrafts(once, "w"), words, place).bytes()).as("again").isEqualTo(once.bytes());
+    }
+
+    @Test
+    void aPlaceDoesNotMoveAResource() {
+        var place = Optional.of(new ServiceDrafts.Place("10.0.0.1", true));
+
+        assertThatThrownBy(() -> add(of(RM, "web"), "script name=app", place)).hasMessageContaining("another place");
     }
 
     @Test

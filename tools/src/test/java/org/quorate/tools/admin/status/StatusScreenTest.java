@@ -2,14 +2,21 @@ package org.quorate.tools.admin.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.AcceptedWarning;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.ProblemKind;
 import org.quorate.tools.admin.check.HealthReport;
+import org.quorate.wire.internal.ResourceFact;
 
 class StatusScreenTest {
     private static final ClusterStatus.Node NODE =
@@ -67,6 +74,35 @@ class StatusScreenTest {
 
         assertThat(screen.text()).startsWith("UNKNOWN: ").contains("it hangs");
         assertThat(screen.exitStatus()).isEqualTo(1);
+    }
+
+    @Test
+    void showsEachResourceBelowItsParent() {
+        var db = ServiceName.parse("db");
+        var screen = new StatusScreen(report(List.of(service("db", "started"))), true, false,
+                Optional.of(new ResourceRows(List.of(
+                        new ResourceFact(db, "n1", "fs:a", "fs:a", 0, ResourceFact.State.STARTED, true),
+                        new ResourceFact(db, "n1", "fs:a/ip:b", "ip:b", 1, ResourceFact.State.GIVEN_UP, false)))));
+
+        assertThat(screen.text()).endsWith("""
+                Resource  State     Service  Node  Notes
+                fs:a      started   db       n1    paused
+                  ip:b    given-up  db       n1
+                """);
+        assertThat(screen.json()).contains("\"path\" : \"fs:a/ip:b\"");
+    }
+
+    @Test
+    void countsBothVotesOfAPairAndShowsAcceptances() {
+        var accepted = ClusterFile.parse(("<accepted_warning kind='no-failover' names='db n1' reason='soon'"
+                + " until='2030-01-01T00:00:00Z'/>").getBytes(StandardCharsets.UTF_8)).root()
+                .flatMap(AcceptedWarning::of).orElseThrow();
+        var pair = new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, 2, 1, 1, 0),
+                List.of(NODE, NODE), true, false, List.of(), List.of(),
+                new Evidence(List.of(), Map.of(), List.of(), List.of(), List.of(accepted), 0));
+
+        assertThat(new StatusScreen(new HealthReport(pair, new Health(List.of()), 0), false, false).text())
+                .contains("with 2 of 2 votes", "accepted: no-failover db n1 until 2030-01-01T00:00:00Z: soon");
     }
 
     @Test

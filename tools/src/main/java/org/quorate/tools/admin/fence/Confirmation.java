@@ -1,0 +1,67 @@
+package org.quorate.tools.admin.fence;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import org.quorate.api.fence.FenceClient;
+import org.quorate.time.Clock;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.PlannedChange;
+import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.ccs.Login;
+import org.quorate.wire.RefusedException;
+
+/**
+ * An administrator's word that a failed node is off.
+ *
+ * @param patience how long to wait for the fence agents, which have the first try
+ */
+record Confirmation(ActiveConfig active, String node, Duration patience) {
+    PlannedChange plan() throws IOException {
+        active.node(node);
+        var status = active.status();
+        if (status.has(node)) {
+            throw new WrongInput(node + " is a member, so it is not off; 'quorate node fence' cuts it off");
+        }
+        boolean paused = status.isHandsOff(node);
+        String pause = paused ? " It is paused, so its services wait for 'quorate resume " + node + "'." : "";
+        if (status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.state().equals("lost"))) {
+            active.quorateStatus();
+            return PlannedChange.none(node + " does not have to be fenced." + pause);
+        }
+        var released = status.services().stream().filter(one -> one.owner().equals(node) && !one.frozen())
+                .map(one -> new Effect.Service(one.name(), false, false,
+                        List.of(one.name() + " may then start on another node."))).toList();
+        return new PlannedChange(new Effect(List.of(node + " counts as fenced." + pause), released,
+                List.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs")),
+                true, status.servicesKnown(), this::give);
+    }
+
+    /** On one connection, by which fenced knows the failure that the word was given for. */
+    private void give(PrintWriter progress) throws IOException {
+        var deadline = Clock.MONOTONIC.now().plus(patience);
+        try (var fenced = connect()) {
+            while (true) {
+                try {
+                    fenced.acknowledge(node, Login.ofCaller());
+                    return;
+                } catch (RefusedException refused) {
+                    if (!refused.refused().code().equals("not-tried") || !Clock.MONOTONIC.now().isBefore(deadline)) {
+                        throw new IOException(refused.getMessage(), refused);
+                    }
+                    progress.println("Waiting: " + refused.getMessage());
+                }
+            }
+        }
+    }
+
+    private FenceClient connect() throws IOException {
+        try {
+            return FenceClient.at(active.paths().socket("fenced"), ActiveConfig.PROGRAM);
+        } catch (IOException missing) {
+            throw new IOException("fenced does not answer on this node; use another member", missing);
+        }
+    }
+}

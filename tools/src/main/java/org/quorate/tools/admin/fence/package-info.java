@@ -1,0 +1,2 @@
+/** {@code quorate fence}: the fence devices, and the confirmation that a node is off. */
+package org.quorate.tools.admin.fence;
