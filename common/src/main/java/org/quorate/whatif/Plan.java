@@ -25,7 +25,12 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
     public enum Action {
         ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
         FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON, RELEASE,
-        APPLY_UPDATE;
+        APPLY_UPDATE, COPY_ORDERS, COPY_BANS;
+
+        /** Whether it prepares for the draft, and so is taken before it. */
+        public boolean precedesUpdate() {
+            return this == COPY_ORDERS || this == COPY_BANS;
+        }
 
         /** Whether it is about a node, and changes cluster.conf. */
         public boolean isMaintenance() {
@@ -60,7 +65,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
      *
      * @param service  empty for maintenance and hands off
      * @param node     the name of the node that the action is aimed at; empty for all, or to let the cluster choose
-     * @param resource empty unless the action is about one
+     * @param resource empty unless the action is about one; for a copy, the new name or node id
      */
     public record Step(Action action, String service, String node, String resource) {
         public Step {
@@ -85,7 +90,8 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
                 case RESTART -> request(ServiceRequest.RESTART, id);
                 case RELOCATE -> request(ServiceRequest.RELOCATE, id);
                 case MIGRATE -> request(ServiceRequest.MIGRATE, id);
-                case FREEZE -> request(ServiceRequest.FREEZE, id);
+                case FREEZE -> new Message.Order(
+                        new ServiceOrder.Lasting(new RgRequest.Act(ServiceRequest.FREEZE, name(), id, false)));
                 case UNFREEZE -> request(ServiceRequest.UNFREEZE, id);
                 case CONVALESCE -> request(ServiceRequest.CONVALESCE, id);
                 case BAN -> new Message.Order(new ServiceOrder.Ban(name(), id, 0));
@@ -99,6 +105,8 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
                 case RELEASE -> new Message.Order(new ServiceOrder.HandsOn(id, true));
                 case APPLY_UPDATE -> new Message.Order(service.isEmpty() ? new ServiceOrder.ApplyUpdates(id)
                         : new ServiceOrder.ApplyUpdate(name()));
+                case COPY_ORDERS -> new Message.Order(new ServiceOrder.CopyOrders(name(), ServiceName.parse(resource)));
+                case COPY_BANS -> new Message.Order(new ServiceOrder.CopyBans(id, Integer.parseInt(resource)));
                 case MAINTENANCE_ON, MAINTENANCE_OFF -> throw new IllegalStateException("maintenance is an update");
             };
         }

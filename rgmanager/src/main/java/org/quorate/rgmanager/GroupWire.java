@@ -22,7 +22,8 @@ final class GroupWire {
             .with(13, GroupMessage.Summary.class)
             .with(14, GroupMessage.Supplement.class)
             .with(15, GroupMessage.Probe.class)
-            .with(16, GroupMessage.Probed.class);
+            .with(16, GroupMessage.Probed.class)
+            .with(17, GroupMessage.ShutDown.class);
 
     private GroupWire() {}
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.ClusterConfig;
@@ -58,7 +59,21 @@ class OrdersTest {
         assertThat(take(action, "n2")).contains("n2");
         assertThat(cluster.asked).containsExactly(
                 new RgRequest.Act(ServiceRequest.valueOf(action.name()), ServiceName.parse("web"), 2, false));
-        assertThat(progress.toString()).isEqualTo(warns ? "Warning: the disk is full\n" : "");
+        assertThat(progress.toString()).matches(text -> text.endsWith("Warning: the disk is full\n") == warns);
+        assertThat(progress.toString().contains("of an older release, so the order ends"))
+                .isEqualTo(warns && action != Plan.Action.UNFREEZE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENABLE", "DISABLE", "FREEZE"})
+    void givesAnOrderInItsLastingForm(Plan.Action action) throws IOException {
+        cluster.orders(_ -> new RgReply.Ended(ServiceResult.SUCCESS, 2, ""));
+
+        take(action, "n2");
+
+        assertThat(cluster.ordered).containsExactly(new ServiceOrder.Lasting(
+                new RgRequest.Act(ServiceRequest.valueOf(action.name()), ServiceName.parse("web"), 2, false)));
+        assertThat(progress.toString()).isEmpty();
     }
 
     @Test

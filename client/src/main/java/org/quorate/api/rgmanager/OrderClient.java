@@ -43,7 +43,7 @@ public final class OrderClient {
      * @throws RefusedException when the rgmanager of this node is too old for the order
      */
     public RgReply.Ended give(ServiceOrder order) throws IOException, RefusedException {
-        return ask(order, order instanceof ServiceOrder.Probe ? PROBES : END);
+        return ask(order, order instanceof ServiceOrder.Probe || order instanceof ServiceOrder.ShutDown ? PROBES : END);
     }
 
     /**

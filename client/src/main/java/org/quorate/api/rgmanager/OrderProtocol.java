@@ -22,7 +22,11 @@ public final class OrderProtocol {
                     .with(FIRST + 8, ServiceOrder.ApplyUpdate.class)
                     .with(FIRST + 9, ServiceOrder.ApplyUpdates.class)
                     .with(FIRST + 10, ServiceOrder.Probe.class)
-                    .with(FIRST + 11, ServiceOrder.CheckChange.class),
+                    .with(FIRST + 11, ServiceOrder.CheckChange.class)
+                    .with(FIRST + 12, ServiceOrder.Lasting.class)
+                    .with(FIRST + 13, ServiceOrder.CopyOrders.class)
+                    .with(FIRST + 14, ServiceOrder.CopyBans.class)
+                    .with(FIRST + 15, ServiceOrder.ShutDown.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

@@ -109,6 +109,45 @@ public interface ServiceOrder {
     }
 
     /**
+     * An enable, disable or freeze that outlasts a stop of all nodes, whatever {@code keep_orders} says. Such a freeze
+     * is also taken while the service's node is hands-off, and goes on after that.
+     */
+    record Lasting(RgRequest.Act act) implements ServiceOrder {
+        public Lasting {
+            Objects.requireNonNull(act, "act");
+        }
+
+        /** Whether a request has a lasting form. */
+        public static boolean takes(ServiceRequest request) {
+            return request == ServiceRequest.ENABLE || request == ServiceRequest.DISABLE
+                    || request == ServiceRequest.FREEZE;
+        }
+    }
+
+    /** Before an update that renames a service: gives its coming name the same orders, and no others. */
+    record CopyOrders(ServiceName from, ServiceName to) implements ServiceOrder {
+        public CopyOrders {
+            Objects.requireNonNull(from, "from");
+            Objects.requireNonNull(to, "to");
+        }
+    }
+
+    /** Before an update that gives a node another id: gives that id the same bans, and no others. */
+    record CopyBans(int from, int to) implements ServiceOrder {}
+
+    /**
+     * Ends the rgmanagers of these nodes at one moment, so that none takes over a service of another. It is answered
+     * when they begin to stop their services. While a member has release 0.4.0, none ends, and the answer is a warning.
+     *
+     * @param nodes node ids
+     */
+    record ShutDown(List<Integer> nodes) implements ServiceOrder {
+        public ShutDown {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /**
      * Asks once whether the cluster has settled; {@link OrderClient#awaitSettled} repeats that.
      *
      * @param configVersion the oldest version of cluster.conf that a manager may use

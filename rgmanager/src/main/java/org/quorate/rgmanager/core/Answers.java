@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -30,6 +31,8 @@ final class Answers {
     private final SortedMap<Long, Held> held = new TreeMap<>();
     /** The clients that wait for the reconciler to start a service. */
     private final SortedMap<Long, Awaited> starts = new TreeMap<>();
+    /** The clients whose requests have a further step, which takes the next answer in their place. */
+    private final SortedMap<Long, Consumer<RgReply>> diverted = new TreeMap<>();
 
     private record Awaited(ServiceName service, Moment until) {}
 
@@ -41,12 +44,21 @@ final class Answers {
     }
 
     void give(long client, RgReply reply) {
-        context.put(new ServicesEffect.Answer(client, reply));
+        if (diverted.containsKey(client)) {
+            diverted.remove(client).accept(reply);
+        } else {
+            context.put(new ServicesEffect.Answer(client, reply));
+        }
+    }
+
+    /** The next answer for a client goes to {@code step}, which then has to answer it. */
+    void divert(long client, Consumer<RgReply> step) {
+        diverted.put(client, step);
     }
 
     /** Answers a request that may have been an order. */
     void confirm(long client, RgReply reply) {
-        if (orders.areStored()) {
+        if (diverted.containsKey(client) || orders.areStored()) {
             give(client, reply);
         } else {
             held.put(client, new Held(reply, context.now().plus(PATIENCE)));

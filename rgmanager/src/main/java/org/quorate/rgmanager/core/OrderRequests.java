@@ -30,6 +30,7 @@ final class OrderRequests {
     private final Answers answers;
     private final Settling settling;
     private final Probes probes;
+    private final LastingOrders lasting;
     /** The clients whose orders are with the managers; empty without quorum, since no answer comes then. */
     private final SortedSet<Long> open = new TreeSet<>();
 
@@ -41,6 +42,7 @@ final class OrderRequests {
         this.router = router;
         this.answers = answers;
         this.settling = settling;
+        lasting = new LastingOrders(context, router, answers, new OrderWrites(context, peerCalls));
     }
 
     void asked(long client, ServiceOrder order) {
@@ -96,8 +98,16 @@ final class OrderRequests {
                     forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
             case ServiceOrder.ApplyUpdate(var service) -> applyUpdate(client, service);
             case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, OrderCall.APPLY_UPDATES.kind());
+            case ServiceOrder.Lasting(var act) -> handOver(client, () -> lasting.ask(client, act));
+            case ServiceOrder.CopyOrders(var from, var to) -> handOver(client, () -> lasting.copy(client, from, to));
+            case ServiceOrder.CopyBans(int from, int to) -> handOver(client, () -> lasting.copy(client, from, to));
             default -> throw new AssertionError(order + " has no number on the wire");
         }
+    }
+
+    private void handOver(long client, Runnable answerer) {
+        open.remove(client);
+        answerer.run();
     }
 
     private boolean isReady() {
@@ -105,6 +115,7 @@ final class OrderRequests {
     }
 
     void look() {
+        lasting.writes().look();
         while (!open.isEmpty() && !context.quorate()) {
             answers.give(open.removeFirst(), router.notReady());
         }

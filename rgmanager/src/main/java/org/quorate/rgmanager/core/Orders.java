@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
  * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
@@ -85,6 +86,14 @@ final class Orders {
         due = true;
     }
 
+    /** The group has delivered a value, perhaps an order that one member has written for all. */
+    void delivered(NodeAttribute value) {
+        if (OrderNames.isOrder(value) && !value.forever()) {
+            unstored.add(value.name());
+            due = true;
+        }
+    }
+
     /** Gives an order that has no opposite, or withdraws it with an empty value. */
     void set(String name, String value) {
         if (!table.orders().value(name).orElse("").equals(value) || !table.isComplete()) {
@@ -131,7 +140,19 @@ final class Orders {
     void withdrawRemoved(ServiceConfiguration old) {
         table.orders().all().stream().map(NodeAttribute::name).filter(name -> table.orders().value(name).isPresent())
                 .filter(name -> appliesTo(name, old) && !appliesTo(name, context.configuration())).toList()
-                .forEach(name -> set(name, ""));
+                .forEach(name -> {
+                    OrderNames.resourceOf(name).flatMap(path -> newPlace(path, old))
+                            .ifPresent(path -> set(OrderNames.unmanaged(path), OrderNames.YES));
+                    set(name, "");
+                });
+    }
+
+    /** A resource gets another path when one above it changes. Release 0.4.0 would not follow it there. */
+    private Optional<String> newPlace(String path, ServiceConfiguration old) {
+        return old.declared().stream().filter(service -> path.startsWith(service + "/"))
+                .flatMap(service -> context.configuration().root(service).stream()).flatMap(TreeNode::subtree)
+                .filter(use -> path.endsWith("/" + use.resource().fullName()) && !old.hasResource(use.path()))
+                .map(TreeNode::path).findFirst().filter(_ -> !table.orders().hasFormerRelease());
     }
 
     private static boolean appliesTo(String name, ServiceConfiguration configuration) {
@@ -208,9 +229,8 @@ final class Orders {
         }
         due = false;
         var orders = table.orders().all();
-        if (table.orders().haveLapsed()) {
-            orders.stream().filter(NodeAttribute::forever).forEach(order -> store(order.name(), ""));
-        }
+        orders.stream().filter(order -> order.forever() && table.orders().hasLapsed(order.name()))
+                .forEach(order -> store(order.name(), ""));
         orders.stream().filter(order -> table.orders().hasEnded(order.name(), order.value())
                 && table.value(0, order.name(), false).isEmpty()).forEach(order -> store(order.name(), ""));
         boolean witnessed = !context.configuration().keepsOrders() && !orders.isEmpty()
@@ -222,6 +242,8 @@ final class Orders {
             store(OrderView.WITNESSES, witnesses);
         }
         orders.stream().filter(order -> !order.forever()).forEach(order -> store(order.name(), order.value()));
+        // Last, so that a power cut finds no stored order that has lost its mark.
+        orders.stream().filter(table.orders()::isStaleMark).forEach(mark -> store(mark.name(), ""));
     }
 
     private void store(String name, String value) {

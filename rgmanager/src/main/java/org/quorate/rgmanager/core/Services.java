@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
@@ -60,6 +61,7 @@ public final class Services {
     private final Settling settling;
     private final OrderRequests orderRequests;
     private final OrderCalls orderCalls;
+    private final JointShutdown shutdown;
 
     /**
      * A manager that knows nothing yet.
@@ -104,6 +106,7 @@ public final class Services {
                 () -> events.isBusy() || fencing.isUnderWay());
         orderRequests = new OrderRequests(context, peerCalls, router, answers, settling, probes);
         orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, probes.sightings(), settling);
+        shutdown = new JointShutdown(context, router, answers);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
                 replication, orders, handsOff, probes);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part, handsOff);
@@ -139,6 +142,7 @@ public final class Services {
             case ServicesEvent.ReportsLate(long epoch, int round) -> agreement.late(epoch, round);
             case ServicesEvent.AgentEnded ended -> agentEnded(ended);
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
+            case ServicesEvent.Ordered(long client, ServiceOrder.ShutDown(var nodes)) -> shutdown.asked(client, nodes);
             case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
             case ServicesEvent.FactsAsked(long client) ->
                     context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
@@ -197,6 +201,7 @@ public final class Services {
         router.look();
         orderRequests.look();
         orderCalls.look();
+        shutdown.look();
         reconfiguration.look();
         failed.look();
         fencing.look();
@@ -306,7 +311,15 @@ public final class Services {
                 context.history().reached(service, number);
             }
             case GroupMessage.Maintained(boolean on) -> maintenance.told(from, on);
-            case GroupMessage.SetAttribute write -> replication.attributes().delivered(from, write);
+            case GroupMessage.SetAttribute write -> {
+                replication.attributes().delivered(from, write);
+                orders.delivered(write.attribute());
+            }
+            case GroupMessage.ShutDown(var nodes) -> {
+                if (shutdown.heard(nodes)) {
+                    endInOrder();
+                }
+            }
             case GroupMessage.AttributesStored(var stamp) -> replication.attributes().storage().stored(from, stamp);
             case GroupMessage.ForceAttributes() -> {
                 context.say(Weight.WARNING, "no longer waiting for nodes that may have newer stored values, because"
@@ -354,7 +367,9 @@ public final class Services {
     }
 
     private void endInOrder() {
-        context.say(Weight.EVENT, "Shutting down");
+        if (!context.ending()) {
+            context.say(Weight.EVENT, "Shutting down");
+        }
         part.isToEnd("Shutdown complete, exiting");
         reconfiguration.giveUp();
         workers.each(Worker::goOn);

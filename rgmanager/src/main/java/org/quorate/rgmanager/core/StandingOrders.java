@@ -36,7 +36,8 @@ record StandingOrders(CoreContext context) {
     }
 
     private Stream<OrderFacts.Ban> ban(String order) {
-        return OrderNames.Ban.of(order).filter(ban -> context.configuration().has(ban.service())).stream()
+        return OrderNames.Ban.of(order).stream()
+                .filter(ban -> context.configuration().has(ban.service()) && context.isConfigured(ban.node()))
                 .map(ban -> new OrderFacts.Ban(ban.service(), ban.node(),
                         context.order(order).flatMap(OrderNames.Ban::end).orElse(0L)));
     }

@@ -56,7 +56,7 @@ class QuorateCommandTest extends OneCluster {
         assertThat(exits(4, "quorate service stop shop")).contains("service:app would not run afterwards");
         assertThat(cluster.owner()).isPresent();
 
-        assertThat(exits(0, "quorate service stop shop --force")).contains("keep_orders");
+        assertThat(exits(0, "quorate service stop shop --force")).doesNotContain("cluster.conf");
         assertThat(cluster.nodes()).noneMatch(node -> NodeFiles.exists(node, "run/app"));
     }
 

@@ -226,4 +226,11 @@ public sealed interface GroupMessage {
 
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}
+
+    /** The managers of these nodes are to end. Release 0.4.0 does not know this message. */
+    record ShutDown(List<Integer> nodes) implements GroupMessage {
+        public ShutDown {
+            nodes = nodes == null ? List.of() : List.copyOf(nodes);
+        }
+    }
 }

@@ -16,6 +16,7 @@ public final class OrderNames {
     private static final String BAN = ORDER + "ban-";
     private static final String UNMANAGED = ORDER + "unmanaged-";
     private static final String HANDS_OFF = ORDER + "hands-off-";
+    private static final String LASTS = ORDER + "lasts-";
 
     private OrderNames() {}
 
@@ -67,6 +68,32 @@ public final class OrderNames {
     /** Whether a service is frozen. */
     public static String frozen(ServiceName service) {
         return FROZEN + service;
+    }
+
+    /** The mark by which an order outlasts a stop of all nodes, as long as both have the same value. */
+    public static String lasts(String order) {
+        return LASTS + order.substring(ORDER.length());
+    }
+
+    /** The order that a mark of {@link #lasts} is about. */
+    public static Optional<String> markedBy(String name) {
+        return name.startsWith(LASTS) ? Optional.of(ORDER + name.substring(LASTS.length())) : Optional.empty();
+    }
+
+    /** The name that an order about one service would have for another; empty if it is not about the first. */
+    public static Optional<String> renamed(String name, ServiceName from, ServiceName to) {
+        return markedBy(name).flatMap(order -> renamed(order, from, to)).map(OrderNames::lasts)
+                .or(() -> serviceOf(name).filter(from::equals)
+                        .map(_ -> name.startsWith(ENABLED) ? enabled(to) : frozen(to)))
+                .or(() -> Ban.of(name).filter(ban -> ban.service().equals(from))
+                        .map(ban -> new Ban(to, ban.node()).name()))
+                .or(() -> resourceOf(name).filter(path -> path.startsWith(from + "/"))
+                        .map(path -> unmanaged(to + path.substring(from.text().length()))));
+    }
+
+    /** The same for a ban from a node. */
+    public static Optional<String> renamed(String name, int from, int to) {
+        return Ban.of(name).filter(ban -> ban.node() == from).map(ban -> new Ban(ban.service(), to).name());
     }
 
     public static boolean isOrder(NodeAttribute attribute) {

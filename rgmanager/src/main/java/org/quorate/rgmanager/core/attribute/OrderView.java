@@ -12,14 +12,16 @@ import org.quorate.config.xml.LeadingNumber;
  */
 public final class OrderView {
     /**
-     * The members that have seen the stored orders, each as {@code node:start}. With this value, the orders end when
-     * none of those is a member any more, because all nodes have stopped.
+     * The members that have seen the stored orders, each as {@code node:start}. With this value, the orders that do
+     * not last by themselves end when none of those is a member any more, because all nodes have stopped.
      */
     public static final String WITNESSES = "#witnesses";
 
     private final AttributeTable table;
-    /** Whether the stored orders were given before all nodes stopped, and were not to outlast that. */
+    /** Whether the stored orders were given before all nodes stopped, and without {@code keep_orders}. */
     private boolean lapsed;
+    /** Whether a manager of the last agreement has release 0.4.0. It lets all orders lapse, so the others must too. */
+    private boolean formerRelease;
     /** The time by which bans end, in seconds since 1970; the same on all members that have heard the same. */
     private long time;
 
@@ -43,13 +45,34 @@ public final class OrderView {
         lapsed &= !value.name().equals(WITNESSES);
     }
 
-    public boolean haveLapsed() {
-        return lapsed;
+    public boolean hasFormerRelease() {
+        return formerRelease;
+    }
+
+    public void formerRelease(boolean isMember) {
+        formerRelease = isMember;
+    }
+
+    /** Whether the stored value of an order has ended with a stop of all nodes. */
+    public boolean hasLapsed(String name) {
+        return lapsed && (formerRelease || !lasts(name));
+    }
+
+    /** Only the orders that RHCS has need a mark, since they end there. */
+    private boolean lasts(String name) {
+        return OrderNames.Ban.of(name).isPresent() || OrderNames.resourceOf(name).isPresent()
+                || OrderNames.markedBy(name).isPresent()
+                || table.value(0, OrderNames.lasts(name), true).equals(table.value(0, name, true));
+    }
+
+    /** Whether this is the mark of an order that has changed since. */
+    public boolean isStaleMark(NodeAttribute mark) {
+        return OrderNames.markedBy(mark.name()).filter(order -> !value(order).equals(value(mark.name()))).isPresent();
     }
 
     /** The order of this name that is in force. */
     public Optional<String> value(String name) {
-        return table.value(0, name, false).or(() -> table.value(0, name, true).filter(_ -> !lapsed))
+        return table.value(0, name, false).or(() -> table.value(0, name, true).filter(_ -> !hasLapsed(name)))
                 .filter(value -> !value.isEmpty() && !hasEnded(name, value));
     }
 

@@ -10,7 +10,9 @@ import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.service.ServiceCall;
+import org.quorate.tools.service.ServiceWait;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
@@ -31,6 +33,9 @@ public record Orders(Paths paths, ClusterConfig config) {
             case Plan.Message.Request(var act) -> {
                 return config.node(ask(act, progress).owner()).map(NodeConfig::name);
             }
+            case Plan.Message.Order(ServiceOrder.Lasting(var act)) -> {
+                return config.node(ask(act, progress).owner()).map(NodeConfig::name);
+            }
             case Plan.Message.Order(var order) -> {
                 give(order, progress);
                 return Optional.empty();
@@ -47,7 +52,8 @@ public record Orders(Paths paths, ClusterConfig config) {
         }
         RgReply.Ended ended;
         try (call) {
-            ended = call.ask(act, System.err);
+            var lasting = askLasting(act, progress);
+            ended = lasting.isPresent() ? lasting.get() : call.ask(act, System.err);
         } catch (IOException gone) {
             throw new IOException("rgmanager took the request and gave no result; 'quorate status' shows whether it"
                     + " was carried out", gone);
@@ -56,6 +62,23 @@ public record Orders(Paths paths, ClusterConfig config) {
             progress.println("Warning: " + ended.why());
         }
         return ended;
+    }
+
+    /** Empty if the request has no lasting form, or rgmanager is too old for that. */
+    private Optional<RgReply.Ended> askLasting(RgRequest.Act act, PrintWriter progress) throws IOException {
+        if (!ServiceOrder.Lasting.takes(act.request())) {
+            return Optional.empty();
+        }
+        try (var _ = WaitReporter.start(ActiveConfig.PROGRAM, System.err,
+                () -> ServiceWait.reason(paths, act.service()))) {
+            return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.Lasting(act)));
+        } catch (RefusedException tooOld) {
+            if (!config.rm().keepOrders()) {
+                progress.println("Warning: rgmanager on this node is of an older release, so the order ends when all"
+                        + " nodes stop; give it again after the upgrade");
+            }
+            return Optional.empty();
+        }
     }
 
     /** Gives an order. */

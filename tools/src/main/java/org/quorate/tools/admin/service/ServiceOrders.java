@@ -13,8 +13,6 @@ import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
-import org.quorate.tools.admin.change.ConfigChange;
-import org.quorate.tools.admin.change.Draft;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.Orders;
@@ -26,8 +24,6 @@ import org.quorate.wire.internal.OrderFacts;
 
 /** The orders to one service of a quorate cluster, each with its prediction. */
 final class ServiceOrders {
-    private static final String KEEP_ORDERS = "keep_orders";
-
     private final ActiveConfig active;
     private final ServiceName name;
     private final ClusterStatus status;
@@ -43,7 +39,8 @@ final class ServiceOrders {
     PlannedChange start(Optional<String> node) throws IOException {
         var step = step(Plan.Action.ENABLE, node);
         if (isIn("started")) {
-            return node.isPresent() ? move(node) : PlannedChange.none(name + " is started already.");
+            return (node.isPresent() ? move(node) : PlannedChange.none(name + " is started already."))
+                    .then(storing(step(Plan.Action.ENABLE, Optional.empty())));
         }
         return PlannedChange.of(effectOf(step), progress -> tellOwner(orders.take(step, progress), progress));
     }
@@ -52,21 +49,11 @@ final class ServiceOrders {
     PlannedChange stop() throws IOException {
         boolean runs = !isIn("disabled");
         var step = step(Plan.Action.DISABLE, Optional.empty());
-        var order = new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
+        return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
                     orders.take(step, progress);
                     progress.println(name + " is stopped until 'quorate service start'.");
                 });
-        if (active.config().rm().keepOrders()) {
-            return order;
-        }
-        if (active.config().root().child("rm").flatMap(rm -> rm.attribute(KEEP_ORDERS)).isPresent()) {
-            return order.with(order.effect().noting("Warning: cluster.conf turns " + KEEP_ORDERS
-                    + " off, so the service's autostart decides after a stop of all nodes."));
-        }
-        var keep = new ConfigChange(active, active.draft().edited((edit, _) ->
-                edit.set(Draft.section(edit, "rm"), KEEP_ORDERS, "1")), "quorate service stop").plan();
-        return keep.with(keep.effect().noting("Orders then outlast a stop of all nodes.")).then(order);
     }
 
     PlannedChange move(Optional<String> node) throws IOException {
@@ -163,8 +150,19 @@ final class ServiceOrders {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.UNMANAGE, resource.get());
         }
-        return isFrozen() ? PlannedChange.none(name + " is paused already.")
-                : active.planned(List.of(step(Plan.Action.FREEZE, Optional.empty())));
+        var step = step(Plan.Action.FREEZE, Optional.empty());
+        if (!isFrozen()) {
+            return active.planned(List.of(step));
+        } else if (orders.standing().reserved().stream().noneMatch(one -> one.service().equals(name))) {
+            return PlannedChange.none(name + " is paused already.").then(storing(step));
+        }
+        var change = active.planned(List.of(step));
+        return change.with(change.effect().noting(name + " then stays paused when its node is resumed."));
+    }
+
+    /** The service is as asked, but perhaps by an order of clusvcadm, which need not last. */
+    private PlannedChange storing(Plan.Step step) {
+        return new PlannedChange(Effect.NONE, false, false, progress -> orders.take(step, progress));
     }
 
     PlannedChange resume(Optional<String> resource) throws IOException {
