@@ -29,8 +29,10 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
     public static final String PLAN = "plan";
     /** The argument for {@link Risks}. */
     public static final String RISKS = "risks";
-    /** The argument for a {@link Scenario} in which only the daemons stop. */
-    public static final String STOP = "stop";
+    /** The argument for a {@link NodePlan}. */
+    public static final String NODES = "nodes";
+    /** The program's place below the root of a node. */
+    public static final String INSTALLED = "usr/lib/quorate/what-if";
     /** A time for the daemons that a busy node does not exceed. */
     public static final Duration PATIENT = Duration.ofSeconds(5);
     /** The exit status with which the program refuses a question; its output is then the reason. */
@@ -77,13 +79,13 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
         return run(List.of(), question, Forecast.class);
     }
 
-    /**
-     * Predicts that the daemons of these nodes stop in turn, and that the machines stay on.
-     *
-     * @throws IOException with one line, if that cannot be predicted
-     */
-    public Prediction ofStop(List<String> nodes) throws IOException {
-        return run(List.of(STOP), new Scenario(nodes, false, true), Prediction.class);
+    /** The effect of starting and stopping nodes, or why it is unknown. Its votes are those after the stops. */
+    public Preview preview(NodePlan plan) {
+        try {
+            return run(List.of(NODES), plan, Preview.class);
+        } catch (IOException failed) {
+            return Preview.unknown(failed.getMessage());
+        }
     }
 
     /** The effect of a plan on the running cluster, or why it is unknown. */
@@ -140,7 +142,7 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
 
     /** The installed one, or else the one beside the jars of a tree that is run in place. */
     private Path program() {
-        var installed = paths.at("usr/lib/quorate/what-if");
+        var installed = paths.at(INSTALLED);
         return Files.exists(installed) ? installed
                 : Path.of(System.getProperty("java.class.path").split(":", 2)[0]).resolveSibling("what-if");
     }

@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class Rgmanager {
     private static final Logger LOG = LoggerFactory.getLogger(Rgmanager.class);
     private static final String STATE = "rgmanager.state";
-    private static final String ATTRIBUTES = "rgmanager.attributes";
     private static final String DUMP = "rgmanager-dump";
     private static final String PROCESSES = "main-processes";
 
@@ -96,7 +95,7 @@ public final class Rgmanager {
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
             links.get().use(cluster);
-            var attributes = new AttributeFile(context.paths().stateFolder().resolve(ATTRIBUTES), cluster.name());
+            var attributes = AttributeFile.of(context.paths(), cluster.name());
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, attributes,
                     this::withCommands, active, source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));

@@ -8,8 +8,10 @@ import java.util.function.Function;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
+import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Preview;
 
 /** rgmanager's decisions, applied to clusters that are only supposed. */
@@ -36,26 +38,20 @@ public interface ServiceModel {
         }
     }
 
-    /**
-     * A failure or a clean leave of nodes, with what cmand and fenced make of it.
-     *
-     * @param daemonsOnly whether the machines stay on after a clean leave
-     */
-    record Loss(List<String> nodes, List<String> unfenced, boolean quorate, boolean clean, boolean daemonsOnly) {
-        /** A loss after which the machines are off. */
-        public Loss(List<String> nodes, List<String> unfenced, boolean quorate, boolean clean) {
-            this(nodes, unfenced, quorate, clean, false);
-        }
-
-        /** The same if the machines stay on. A node that fails is off in any case. */
-        public Loss ofDaemons() {
-            return new Loss(nodes, unfenced, quorate, clean, clean);
-        }
-    }
+    /** A failure or a shutdown of nodes, with what cmand and fenced make of it. */
+    record Loss(List<String> nodes, List<String> unfenced, boolean quorate, boolean clean) {}
 
     /** The outcomes of any loss, by the agents that are installed below these paths. Any thread may ask. */
     Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException;
 
     /** The effect of the origin's draft, and then of these orders. It has no votes. */
     Preview effect(Origin origin, List<Plan.Step> orders, Paths paths) throws IOException, InterruptedException;
+
+    /**
+     * The effect of starting and stopping nodes; the origin has the plan's draft.
+     *
+     * @param votes after the stops, or after a cold start
+     */
+    Preview effect(Origin origin, NodePlan plan, Prediction.Votes votes, Paths paths)
+            throws IOException, InterruptedException;
 }

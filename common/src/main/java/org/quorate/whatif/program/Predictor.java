@@ -10,14 +10,13 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Forecast;
+import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Plan;
-import org.quorate.whatif.Prediction;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Preview;
 import org.quorate.whatif.Question;
 import org.quorate.whatif.Risks;
-import org.quorate.whatif.Scenario;
 import org.quorate.whatif.model.QuorumModel;
 import org.quorate.whatif.model.ServiceModel;
 
@@ -39,7 +38,8 @@ public final class Predictor {
             System.out.println(PredictorProcess.encode(switch (args.length == 1 ? "" : args[1]) {
                 case PredictorProcess.PLAN -> preview(input(Plan.class), reader);
                 case PredictorProcess.RISKS -> risks(reader);
-                case PredictorProcess.STOP -> stop(input(Scenario.class), reader);
+                case PredictorProcess.NODES -> new NodePredictor(reader, provided(QuorumModel.class),
+                        provided(ServiceModel.class)).preview(input(NodePlan.class));
                 default -> forecast(input(Question.class), reader);
             }));
         } catch (IOException refused) {
@@ -71,13 +71,6 @@ public final class Predictor {
         forecaster.requireKnownNames(question.scenarios());
         return forecaster.forecast(question.scenarios(),
                 question.votesOnly() ? Optional.of(_ -> List.of()) : services(seen));
-    }
-
-    private static Prediction stop(Scenario scenario, ObservationReader reader)
-            throws IOException, InterruptedException {
-        var seen = reader.read(new Question(List.of(scenario), new byte[0], false, false));
-        return new Forecaster(seen, provided(QuorumModel.class)).predict(scenario,
-                services(seen).map(model -> model.compose(ServiceModel.Loss::ofDaemons)));
     }
 
     /** The caller is still collecting the members' probes, which mostly find nothing. So this begins without them. */

@@ -128,13 +128,14 @@ public final class ChangePreview {
             }
         });
         failures.plantIn(cluster);
+        orders.stream().filter(order -> order.action().precedesUpdate()).forEach(order -> give(order, cluster));
         if (updates) {
             cluster.update(next);
             postponed.addAll(new PostponedChanges(old, kept, cluster).all());
         }
         if (!orders.isEmpty()) {
             var earlier = Pauses.in(cluster);
-            orders.forEach(order -> give(order, cluster));
+            orders.stream().filter(order -> !order.action().precedesUpdate()).forEach(order -> give(order, cluster));
             cluster.rollOutdated();
             pauses.addAll(Pauses.in(cluster).since(earlier));
         }
@@ -180,7 +181,7 @@ public final class ChangePreview {
                 && ended.result() == ServiceResult.SUCCESS && !next.nameOf(ended.owner()).equals(order.node());
     }
 
-    private static ServicesEvent eventOf(Plan.Step step, ServiceConfiguration configuration) {
+    static ServicesEvent eventOf(Plan.Step step, ServiceConfiguration configuration) {
         int node = configuration.nodes().entrySet().stream().filter(one -> one.getValue().equals(step.node()))
                 .mapToInt(Map.Entry::getKey).findFirst().orElse(0);
         return switch (step.message(node)) {
@@ -190,7 +191,7 @@ public final class ChangePreview {
     }
 
     /** Starts can race, so the timings may differ in what they do to a service. */
-    private static ServiceChange worst(ServiceName service, List<RehearsedChanges> runs) {
+    static ServiceChange worst(ServiceName service, List<RehearsedChanges> runs) {
         var owners = runs.stream().map(run -> run.ownerOf(service)).filter(name -> !name.isEmpty()).distinct().sorted()
                 .toList();
         var changes = runs.stream().map(run -> run.of(service, owners)).toList();

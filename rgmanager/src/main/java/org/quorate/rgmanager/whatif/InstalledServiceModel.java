@@ -9,6 +9,7 @@ import org.quorate.agents.OcfFolder;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.Element;
+import org.quorate.rgmanager.AttributeFile;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
@@ -16,8 +17,10 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.system.Paths;
+import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Preview;
 import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.Cbor;
@@ -46,6 +49,19 @@ public final class InstalledServiceModel implements ServiceModel {
         return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state, old(state, history, rules),
                 origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), orders,
                 new KnownFailures(origin.lacking(), origin.lackingForDraft()));
+    }
+
+    @Override
+    public Preview effect(Origin origin, NodePlan plan, Prediction.Votes votes, Paths paths)
+            throws IOException, InterruptedException {
+        var state = state(origin);
+        var history = history(state, paths);
+        var rules = rules(origin, history, paths);
+        var running = ServiceConfiguration.read(origin.config(), rules);
+        return plan.cold() ? new ColdStartPreview(running, AttributeFile.of(paths, origin.config().name()).read())
+                        .of(plan.starting(), votes)
+                : new NodePreview(running, state, old(state, history, rules), origin.lacking())
+                        .of(plan, origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), votes);
     }
 
     private static ManagerSnapshot state(Origin origin) throws IOException {

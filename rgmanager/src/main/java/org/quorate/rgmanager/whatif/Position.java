@@ -41,10 +41,17 @@ record Position(boolean runs, String owner, List<String> instances, int node, Op
             return all;
         }
         var instances = cluster.ask(new RgRequest.InstancesQuery(), RgReply.Instances.class).instances().stream()
-                .filter(Instance::runs).collect(Collectors.groupingBy(Instance::service));
+                .filter(one -> one.runs() || isLeftRunning(one, cluster))
+                .collect(Collectors.groupingBy(Instance::service));
         cluster.ask(new RgRequest.ServicesQuery(), RgReply.Services.class).services().forEach(record ->
                 all.put(record.name(), of(record, instances.getOrDefault(record.name(), List.of()), cluster)));
         return all;
+    }
+
+    /** rgmanager cannot see an instance on a hands-off node whose daemons have stopped. */
+    private static boolean isLeftRunning(Instance instance, Rehearsal cluster) {
+        return instance.state().equals("unknown") && cluster.isHandsOff(instance.node())
+                && cluster.membership().isMember(instance.node());
     }
 
     /** The same with the parts of the service among those that run {@linkplain Rehearsal#unattended unattended}. */

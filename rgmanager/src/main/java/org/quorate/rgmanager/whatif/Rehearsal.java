@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.CheckConfig;
@@ -26,6 +27,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -122,9 +124,15 @@ final class Rehearsal {
 
     /** These nodes start together. Their checks pass, and their replicas get the lowest score that can be promoted. */
     void join(Collection<Integer> nodes) {
+        join(nodes, StoredAttributes.NONE);
+    }
+
+    /** The same with these values on their disks. */
+    void join(Collection<Integer> nodes, StoredAttributes stored) {
         for (int node : nodes) {
             membership.join(node);
             boot(node);
+            tell(node, new ServicesEvent.AttributesRead(stored));
             suppose(node, checks(configuration), promotables(configuration));
         }
         installEpoch();
@@ -211,20 +219,41 @@ final class Rehearsal {
 
     /** A node stops its services, leaves, and is switched off. */
     void leave(int node) {
-        stopDaemons(node);
-        leftByDaemons.values().removeAll(List.of(node));
-    }
-
-    /** The same, but the machine stays on. */
-    void stopDaemons(int node) {
         tell(node, new ServicesEvent.EndAsked());
         settle();
-        if (cores.containsKey(node)) {
-            cores.get(node).leftRunning().forEach(unit -> leftByDaemons.put(unit, node));
+        remove(List.of(node));
+    }
+
+    /**
+     * The daemons of these nodes stop together, and the machines stay on.
+     *
+     * @return the services and instances whose locks are left, with their nodes; a real dlmd would refuse to stop
+     */
+    SortedMap<ServiceName, Integer> stopDaemons(List<Integer> nodes) {
+        order(new ServicesEvent.Ordered(0, new ServiceOrder.ShutDown(nodes)));
+        var locked = new TreeMap<ServiceName, Integer>();
+        for (int node : nodes) {
+            if (cores.containsKey(node)) {
+                cores.get(node).leftRunning().forEach(unit -> leftByDaemons.put(unit, node));
+            }
+            var held = cores.containsKey(node) || !isHandsOff(node) ? locked : leftByDaemons;
+            locks.servicesOf(node).forEach(unit -> held.put(unit, node));
         }
-        cores.remove(node);
-        membership.remove(node);
-        locks.dropAll(node);
+        remove(nodes);
+        return locked;
+    }
+
+    /** A node that has left services running counts as a member without a manager, as it does in a snapshot. */
+    private void remove(List<Integer> nodes) {
+        for (int node : nodes) {
+            cores.remove(node);
+            if (leftByDaemons.containsValue(node)) {
+                membership.endManager(node);
+            } else {
+                membership.remove(node);
+            }
+            locks.dropAll(node);
+        }
         installEpoch();
         settle();
     }

@@ -85,7 +85,8 @@ final class RehearsedChanges {
                 (kind, why) -> new ServiceChange(service, kind, was.node(), why, resources);
         if (!old.has(service)) {
             return change.apply(Kind.ADDED, end.runs() ? "it starts where its policy allows"
-                    : end.isDisabled() ? "its autostart is off" : whyDown(service));
+                    : !end.isDisabled() ? whyDown(service)
+                    : now.policy(service).autostart() ? "an order keeps it stopped" : "its autostart is off");
         } else if (!now.has(service)) {
             return change.apply(was.node() != 0 && !stoppedWhole(service) ? Kind.ABANDONED : Kind.REMOVED,
                     frozen.contains(service) ? "it is " + Phrase.FROZEN.mark() : "it is not in the new configuration");
@@ -216,7 +217,7 @@ final class RehearsedChanges {
     private Stream<ResourceChange> instances(ServiceName service) {
         var was = before.getOrDefault(service, ABSENT).instances();
         var is = after.getOrDefault(service, ABSENT).instances();
-        return old.nodes().entrySet().stream()
+        return Stream.concat(old.nodes().entrySet().stream(), now.nodes().entrySet().stream()).distinct()
                 .filter(node -> was.contains(node.getValue()) != is.contains(node.getValue()))
                 .map(node -> is.contains(node.getValue())
                         ? new ResourceChange(service + "/the instance on " + node.getValue(), Deed.START,

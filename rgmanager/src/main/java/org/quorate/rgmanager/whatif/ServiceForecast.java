@@ -114,7 +114,7 @@ public final class ServiceForecast {
     }
 
     private void leave(ServiceModel.Loss loss, Rehearsal cluster) {
-        ids(loss.nodes()).forEach(loss.daemonsOnly() ? cluster::stopDaemons : cluster::leave);
+        ids(loss.nodes()).forEach(cluster::leave);
     }
 
     /** Only a reservation lets anything run without quorum, so a state without one needs no rehearsal. */

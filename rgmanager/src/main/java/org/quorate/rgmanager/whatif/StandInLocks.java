@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.quorate.api.rgmanager.ServiceName;
 
 /** Exclusive locks, granted in the order of the requests. A key is a service or a part of one. */
 final class StandInLocks {
@@ -40,6 +41,12 @@ final class StandInLocks {
         if (held) {
             grant(key);
         }
+    }
+
+    /** The services and instances whose locks a node holds. */
+    List<ServiceName> servicesOf(int node) {
+        return queues.keySet().stream().filter(key -> key instanceof ServiceName && !queue(key).isEmpty()
+                && queue(key).getFirst().node() == node).map(ServiceName.class::cast).toList();
     }
 
     void dropAll(int node) {

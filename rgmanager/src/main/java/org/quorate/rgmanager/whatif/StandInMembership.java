@@ -55,6 +55,10 @@ final class StandInMembership {
         victims.remove(node);
     }
 
+    void endManager(int node) {
+        managers.remove(node);
+    }
+
     void loseQuorum() {
         quorate = false;
     }

@@ -131,7 +131,7 @@ class LastingOrdersTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void besideTheLastReleaseAnOrderLastsOnceThatIsUpgraded(boolean upgraded) {
-        world.withoutProbes.add(1);
+        world.withoutProbes.addAll(List.of(1, 3));
         world.membership.newEpoch();
         cluster.pass(5);
         assertThat(cluster.order(lasting(ServiceRequest.DISABLE, "web")).why()).contains("release 0.4.0");

@@ -150,18 +150,14 @@ class PredictedPausesTest {
         HANDS_OFF - n2 | n1 n3    | fail     | false   | stops; unattended n2; stops n2
         HANDS_OFF - n1 | n1 n2    | fail     | false   | stops; stops; stops
         FREEZE a       | n2 n3    | fail     | false   | stops; stops; stops
-        HANDS_OFF      | n1 n2 n3 | daemons  | false   | unattended n1; unattended n2; unattended n1 n1 n2 n3
-        HANDS_OFF - n2 | n1 n2 n3 | daemons  | false   | stops; unattended n2; stops n2
         HANDS_OFF      | n1 n2 n3 | shutdown | false   | stops; stops; stops
-        HANDS_OFF - n1 | n1       | daemons  | true    | unattended n1; stays n2; unattended n1 n1 n2 n3
         HANDS_OFF - n1 | n1       | shutdown | true    | stops; stays n2; stops n2 n3
-        HANDS_OFF - n1 | n2       | daemons  | true    | stays n1; stops; stays n1 n1 n3
         """)
     void theServicesOfAHandsOffNodeRunWhileItsMachineIsOn(String before, String nodes, String how, boolean quorate,
             String expected) {
         take(before);
         var outcomes = predict(new ServiceModel.Loss(List.of(nodes.split(" ")), List.of(), quorate,
-                !how.equals("fail"), how.equals("daemons")));
+                !how.equals("fail")));
 
         assertThat(outcomes.stream().map(one -> Stream.of(List.of(one.runsUnattended() ? "unattended" : one.fate()),
                         one.to(), one.instances()).flatMap(List::stream).collect(Collectors.joining(" "))))

@@ -202,7 +202,7 @@ class QuorateCommandTest extends OneCluster {
         assertThat(exits(0, "quorate pause --json")).contains("\"unchanged\"");
         assertThat(exits(2, "quorate check --if-down node2,node3")).contains("on paused nodes: service:shop");
         assertThat(exits(0, "quorate stop"))
-                .contains("service:shop stays on node1. Its node is paused.", "No running service is interrupted.");
+                .contains("service:shop stays on node1, which is paused.", "No running service is interrupted.");
         assertThat(cluster.owner()).contains(first());
         exits(0, "quorate start");
         assertThat(exits(0, "quorate resume")).contains("service:shop is checked again.", "No running service is");

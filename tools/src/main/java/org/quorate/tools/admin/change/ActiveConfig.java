@@ -109,16 +109,6 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
         }
     }
 
-    /** The effect if the daemons of these nodes stop. */
-    public Effect effectOfStop(List<String> nodes) {
-        var probed = new Probing(paths).beforeMoves();
-        try {
-            return probed.and(Effect.of(predictor().ofStop(nodes)));
-        } catch (IOException unanswered) {
-            return Effect.unknown(unanswered.getMessage());
-        }
-    }
-
     private PredictorProcess predictor() {
         return new PredictorProcess(paths, PredictorProcess.PATIENT).in(Wording.QUORATE);
     }

@@ -39,9 +39,17 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
                     + ", which has this content.");
         }
         var effect = ofFile();
-        var judged = new DraftEffect(active, next()).judge(List.of());
-        return PlannedChange.of(effect.and(judged.effect()), progress -> apply(judged.dangerous(), progress))
-                .undoneBy(this::wayBack, "config", "rollback", Integer.toString(active.config().version()));
+        var copies = new Renamings(active.names(), draft.names()).steps();
+        for (var copy : copies) {
+            effect = effect.noting(copy.resource() + " takes over the orders of " + copy.service() + ".");
+        }
+        var judged = new DraftEffect(active, next()).judge(copies);
+        return PlannedChange.of(effect.and(judged.effect()), progress -> {
+            for (var copy : copies) {
+                active.orders().take(copy, progress);
+            }
+            apply(judged.dangerous(), progress);
+        }).undoneBy(this::wayBack, "config", "rollback", Integer.toString(active.config().version()));
     }
 
     private PlannedChange wayBack(Paths paths) throws IOException {

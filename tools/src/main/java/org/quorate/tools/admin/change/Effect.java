@@ -84,16 +84,20 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
 
     /** That of a loss of nodes. */
     public static Effect of(Prediction prediction) {
-        var votes = prediction.votes();
-        String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
-                + " votes present and " + votes.needed() + " needed";
         var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
                 prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
                                 || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.runsUnattended())
                         .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
                                 one.goesDown(), List.of(PredictionReport.line(one)))).toList(),
                 prediction.verdict().equals("unknown") ? List.of("the effect on some services is unknown") : List.of());
-        return votes.quorate() ? effect.noting("Afterwards " + quorum + ".") : effect.risking(quorum);
+        return effect.and(of(prediction.votes()));
+    }
+
+    /** That on quorum, by the count after a change. */
+    public static Effect of(Prediction.Votes votes) {
+        String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
+                + " votes present and " + votes.needed() + " needed";
+        return votes.quorate() ? NONE.noting("Afterwards " + quorum + ".") : NONE.risking(quorum);
     }
 
     /** That of a change which could not be rehearsed. It might strand a service. */

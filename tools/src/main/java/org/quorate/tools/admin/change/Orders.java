@@ -20,6 +20,7 @@ import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.OrderFacts;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Wording;
 
 /** Requests and orders to this node's rgmanager. One that does not succeed is an {@link IOException}. */
 public record Orders(Paths paths, ClusterConfig config) {
@@ -70,7 +71,7 @@ public record Orders(Paths paths, ClusterConfig config) {
             return Optional.empty();
         }
         try (var _ = WaitReporter.start(ActiveConfig.PROGRAM, System.err,
-                () -> ServiceWait.reason(paths, act.service()))) {
+                () -> ServiceWait.reason(paths, act.service(), Wording.QUORATE))) {
             return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.Lasting(act)));
         } catch (RefusedException tooOld) {
             if (!config.rm().keepOrders()) {

@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import org.quorate.api.rgmanager.OrderClient;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
@@ -22,8 +24,10 @@ import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.admin.remote.NodeStates;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.wire.RefusedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,9 +37,6 @@ import picocli.CommandLine.Parameters;
 public abstract sealed class DaemonsCommand implements Callable<Integer> {
     /** A service takes as long to stop as its agents like. */
     private static final Duration STOP_LIMIT = Duration.ofDays(1);
-    private static final String RUNS = "runs";
-    private static final String PROBE = "! cman_tool status >/dev/null 2>&1 || echo member\n"
-            + "! [ -S /run/cluster/rgmanager.sock ] || echo " + RUNS;
 
     @Mixin
     private ChangeOptions options;
@@ -54,21 +55,30 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
 
         @Override
         PlannedChange plan(Paths paths, Targets targets, ChangeOptions options) throws IOException {
-            var idle = targets.reached().stream().filter(node -> !targets.managing().contains(node)).toList();
-            if (idle.isEmpty() && targets.unreached().isEmpty()) {
-                return PlannedChange.none("The cluster software runs on " + String.join(", ", targets.reached()) + ".");
+            var nodes = targets.nodes();
+            var status = statusOf(paths);
+            var idle = nodes.reached().stream().filter(node -> !nodes.managing().contains(node)).toList();
+            var missed = new TreeMap<>(nodes.unreached());
+            status.nodes().stream().filter(ClusterStatus.Node::rgmanager).forEach(node -> missed.remove(node.name()));
+            if (idle.isEmpty() && !missed.isEmpty()) {
+                throw new IOException("nothing was started. " + missed.firstEntry().getValue()
+                        + ", or run 'quorate start' on " + String.join(", ", missed.keySet()));
+            } else if (idle.isEmpty()) {
+                return PlannedChange.none("The cluster software runs on " + String.join(", ", targets.names()) + ".");
             }
             var effect = Effect.NONE.noting("The cluster software starts on " + String.join(", ", idle) + ".");
-            if (!targets.all() && !statusOf(paths).quorum().quorate()) {
+            if (!targets.all() && !status.quorum().quorate()) {
                 effect = effect.noting("Once the cluster has quorum, it may fence the nodes that are absent.");
             }
-            for (String failure : targets.unreached().values()) {
+            for (String failure : missed.values()) {
                 effect = effect.risking(failure + ". A majority that starts without it fences it");
             }
             var steps = options.steps();
-            return new PlannedChange(effect, true, targets.reached().contains(targets.self()), _ -> {
+            effect = effect.and(new NodeEffects(paths, targets.config(), steps).ofStart(idle, status));
+            return new PlannedChange(effect, true, status.servicesKnown() || targets.includeSelf(), progress -> {
                 steps.beginChanging();
-                new NodeDaemons(steps).start(idle, targets.reached(), false);
+                new NodeDaemons(steps).start(idle, nodes.reached(), false);
+                missed.keySet().forEach(node -> progress.println("Warning: " + node + " was not started."));
             });
         }
     }
@@ -76,50 +86,64 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
     /** {@code quorate stop}. */
     @Command(name = "stop", description = "Stop the cluster software on this node, on others, or on all.")
     public static final class Stop extends DaemonsCommand {
+        private static final String IN_TURN = "Warning: a service may first move to a node that stops too, because ";
+
         /** For picocli. */
         public Stop() {}
 
         @Override
         PlannedChange plan(Paths paths, Targets targets, ChangeOptions options) throws IOException {
             var status = statusOf(paths);
-            for (var unreached : targets.unreached().entrySet()) {
+            var nodes = targets.nodes();
+            for (var unreached : nodes.unreached().entrySet()) {
                 if (status.has(unreached.getKey()) || !status.member()) {
                     throw new IOException(unreached.getValue() + ", or name the other nodes");
                 }
             }
-            if (targets.reached().isEmpty()) {
+            if (nodes.reached().isEmpty()) {
                 return PlannedChange.none("None of these nodes is a member.");
             }
-            var leaving = targets.reached().stream().filter(status::has).toList();
-            var effect = Effect.NONE.noting("The cluster software stops on " + String.join(", ", targets.reached())
+            var effect = Effect.NONE.noting("The cluster software stops on " + String.join(", ", nodes.reached())
                     + ", until 'quorate start' or the next boot.");
-            if (status.quorum().quorate() && !leaving.isEmpty()) {
-                var loss = ActiveConfig.read(paths).effectOfStop(leaving);
-                effect = effect.and(targets.all() ? new Effect(List.of(), loss.services(), List.of())
-                        .meaningToStop(_ -> true) : loss);
-            } else if (!status.member() && !targets.all() && targets.members().stream().anyMatch(
-                    targets.reached()::contains)) {
-                effect = effect.and(Effect.unknown("this node is not a member"));
+            // The members of a partition without quorum attend to no service.
+            if (!nodes.members().isEmpty() && (status.quorum().quorate() || !status.member())) {
+                effect = effect.and(new NodeEffects(paths, targets.config(), options.steps())
+                        .ofStop(nodes, targets.all(), status));
+            }
+            boolean several = nodes.managing().size() > 1;
+            if (several && !status.servicesKnown() && (status.quorum().quorate() || !status.member())) {
+                effect = effect.noting(IN_TURN + "rgmanager does not run on this node; use another member");
             }
             var steps = new NodeSteps(STOP_LIMIT, options.progress());
-            return new PlannedChange(effect, !targets.members().isEmpty(),
-                    status.servicesKnown() && !targets.reached().contains(targets.self()), _ -> {
+            return new PlannedChange(effect, !nodes.members().isEmpty(),
+                    status.servicesKnown() && !targets.includeSelf(), progress -> {
                         steps.beginChanging();
-                        new NodeDaemons(steps).stop(targets.reached());
+                        if (several && status.servicesKnown()) {
+                            endTogether(paths, targets, status).ifPresent(why -> progress.println(IN_TURN + why));
+                        }
+                        new NodeDaemons(steps).stop(nodes.reached());
                     });
+        }
+
+        /** Returns why the rgmanagers could not be told to end at one moment, if so. */
+        private static Optional<String> endTogether(Paths paths, Targets targets, ClusterStatus status) {
+            // The file on the disk may have an edit that was never applied, so the ids come from the cluster.
+            var ids = status.nodes().stream().filter(node -> targets.nodes().managing().contains(node.name()))
+                    .map(ClusterStatus.Node::id).toList();
+            try {
+                return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.ShutDown(ids)))
+                        .filter(ended -> ended.result() != ServiceResult.SUCCESS).map(RgReply.Ended::why);
+            } catch (RefusedException tooOld) {
+                return Optional.of("rgmanager on this node is of an older release");
+            } catch (IOException gone) {
+                // One without services may exit before its answer has left.
+                return Optional.of("rgmanager does not answer on this node").filter(_ -> !targets.includeSelf());
+            }
         }
     }
 
-    /**
-     * The nodes that are meant.
-     *
-     * @param self      this node's name; empty if it is none of cluster.conf
-     * @param members   those of the reached ones on which cmand runs
-     * @param managing  those on which rgmanager runs
-     * @param unreached the others, each with the reason
-     */
-    record Targets(boolean all, String self, List<String> reached, List<String> members, List<String> managing,
-            SortedMap<String, String> unreached) {}
+    /** The nodes that are meant. */
+    record Targets(ClusterConfig config, boolean all, boolean includeSelf, List<String> names, NodeStates nodes) {}
 
     private DaemonsCommand() {}
 
@@ -150,14 +174,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         var self = names.nodes().stream().filter(node -> new NodeShell(node).isThisMachine()).findFirst();
         var nodes = all ? names.nodes() : !named.isEmpty() ? named.stream().distinct().toList()
                 : List.of(self.orElseThrow(() -> new WrongInput("this machine is no node; name one")));
-        var results = options.steps().runOn(nodes, PROBE, "");
-        var unreached = new TreeMap<String, String>();
-        results.forEach(result -> NodeSteps.failures(List.of(result), NodeSteps::needsSsh)
-                .forEach(failure -> unreached.put(result.getKey(), failure)));
-        Function<String, List<String>> saying = word -> results.stream()
-                .filter(result -> result.getValue().out().lines().anyMatch(word::equals))
-                .map(Map.Entry::getKey).toList();
-        return new Targets(all, self.orElse(""), nodes.stream().filter(node -> !unreached.containsKey(node)).toList(),
-                saying.apply("member"), saying.apply(RUNS), unreached);
+        return new Targets(config, all, self.filter(nodes::contains).isPresent(), nodes,
+                NodeStates.of(nodes, options.steps()));
     }
 }

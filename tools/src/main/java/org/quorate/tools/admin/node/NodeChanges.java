@@ -20,6 +20,8 @@ import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.tools.admin.setup.Newcomer;
 import org.quorate.tools.fence.LocalAgents;
+import org.quorate.whatif.NodePlan;
+import org.quorate.whatif.Plan;
 
 /** The changes of one node of a quorate cluster, each with its prediction. */
 final class NodeChanges {
@@ -27,12 +29,14 @@ final class NodeChanges {
     private final NodeDrafts drafts;
     private final ClusterStatus status;
     private final NodeSteps steps;
+    private final NodeEffects effects;
 
     NodeChanges(Paths paths, NodeSteps steps) throws IOException {
         active = ActiveConfig.read(paths);
         drafts = new NodeDrafts(active.draft());
         status = active.quorateStatus();
         this.steps = steps;
+        effects = new NodeEffects(paths, active.config(), steps);
     }
 
     PlannedChange drain(String node, boolean drained) throws IOException {
@@ -56,16 +60,16 @@ final class NodeChanges {
         var update = change.plan();
         var newcomer = newcomer(node, change, node);
         newcomer.check();
-        return update.then(PlannedChange.of(Effect.NONE.noting(node + " gets the key, and starts now and at boot."),
-                _ -> {
-                    steps.beginChanging();
-                    newcomer.admit();
-                }));
+        var joining = effects.ofJoin(node, Plan.update(change.isActive() ? new byte[0] : change.next()));
+        return update.then(PlannedChange.of(joining.noting(node + " gets the key, and starts now and at boot."), _ -> {
+            steps.beginChanging();
+            newcomer.admit();
+        }));
     }
 
     PlannedChange remove(String node) throws IOException {
         requireOther(node);
-        return retire(node, new ConfigChange(active, drafts.remove(node), "quorate node remove"));
+        return retire(node, new ConfigChange(active, drafts.remove(node), "quorate node remove"), List.of(), List.of());
     }
 
     PlannedChange rename(String node, String name) throws IOException {
@@ -73,21 +77,29 @@ final class NodeChanges {
         requireHostName(name);
         var change = new ConfigChange(active, drafts.rename(node, name), "quorate node rename");
         var newcomer = newcomer(name, change, node);
-        var retirement = retire(node, change);
+        int id = active.node(node).id();
+        var banned = active.orders().standing().bans().stream().filter(ban -> ban.node() == id).toList();
+        var copy = new Plan.Step(Plan.Action.COPY_BANS, "", node,
+                change.draft().names().node(name).attribute("nodeid").orElseThrow());
+        var retirement = retire(node, change, banned.isEmpty() ? List.of() : List.of(copy), List.of(name));
+        var effect = Effect.NONE.noting("The machine then joins as " + name + ".");
+        for (var ban : banned) {
+            effect = effect.noting(ban.service() + " stays banned from it.");
+        }
         newcomer.checkIsMachineOf(node);
-        return retirement.then(PlannedChange.of(Effect.NONE.noting("The machine then joins as " + name + "."),
-                _ -> newcomer.admit()));
+        return retirement.then(PlannedChange.of(effect, _ -> newcomer.admit()));
     }
 
     /** The node loses its files before the update, so that it cannot start by the votes of the old one. */
-    private PlannedChange retire(String node, ConfigChange change) throws IOException {
+    private PlannedChange retire(String node, ConfigChange change, List<Plan.Step> orders, List<String> joining)
+            throws IOException {
         requireSettled(node);
         var unreached = NodeSteps.failures(steps.runOn(List.of(node), "true", ""), NodeSteps::needsSsh);
         if (!unreached.isEmpty() && status.has(node)) {
             throw new IOException(unreached.getFirst());
         }
-        var effect = status.has(node) ? change.ofFile().and(active.effectOfStop(List.of(node)))
-                : change.ofFile();
+        var effect = change.ofFile().and(effects.here(new NodePlan(status.has(node) ? List.of(node) : List.of(),
+                new Plan(change.next(), orders), joining, false)));
         effect = unreached.isEmpty() ? effect.noting(node + " stops, and loses the key and the cluster's records.")
                 : effect.risking(node + " cannot be reached, and must never boot with its old files");
         return PlannedChange.of(effect, progress -> {
@@ -95,6 +107,9 @@ final class NodeChanges {
             if (unreached.isEmpty()) {
                 new NodeDaemons(steps).stop(List.of(node));
                 new NodeDaemons(steps).forget(node);
+            }
+            for (var order : orders) {
+                active.orders().take(order, progress);
             }
             // Of two nodes, ccsd fears only that the absent one starts by its old file.
             change.apply(active.config().cman().twoNode(), progress);

@@ -1,0 +1,130 @@
+package org.quorate.rgmanager.whatif;
+
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.quorate.api.rgmanager.ResourceChange;
+import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.change.ChangeCauses;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.whatif.NodePlan;
+import org.quorate.whatif.Prediction;
+import org.quorate.whatif.Preview;
+import org.quorate.whatif.Remark;
+
+/**
+ * The effect on each service when the daemons of nodes stop or start. The cores go through that in a rehearsal.
+ *
+ * @param lacking by service, the nodes on which its start fails
+ */
+public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, OldDefinitions kept,
+        Map<String, List<String>> lacking) {
+    /**
+     * Rehearses a plan.
+     *
+     * @param votes after its stops
+     */
+    public Preview of(NodePlan plan, Optional<ServiceConfiguration> draft, Prediction.Votes votes) {
+        var next = draft.orElse(running);
+        var joining = ids(plan.starting(), next).stream().filter(node -> !state.managers().contains(node)).toList();
+        if (joining.stream().anyMatch(state.victims()::contains)) {
+            return Preview.unknown("a node that is to start has failed, and is not fenced yet");
+        }
+        var remarks = new LinkedHashSet<String>();
+        var runs = new ArrayList<RehearsedChanges>();
+        var causes = ChangeCauses.between(running, next);
+        var failures = new KnownFailures(lacking);
+        int variations = Timing.variations(running.services().size(), state.managers().size() + joining.size());
+        for (int variation = 0; variation < variations; variation++) {
+            var cluster = new Rehearsal(running, state.withoutRemoved(running), kept, variation);
+            var before = Position.allIn(cluster);
+            failures.plantIn(cluster);
+            var locked = cluster.stopDaemons(ids(plan.stopping(), running));
+            if (!locked.isEmpty()) {
+                return failure(locked.entrySet().stream().map(one -> obstacle(one.getKey(), one.getValue(), cluster))
+                        .distinct().toList());
+            } else if (!votes.quorate() || cluster.membership().managers().isEmpty()) {
+                return draft.isPresent() ? failure(List.of("the update would fail, since the stop before it ends"
+                        + " quorum; start the absent nodes first")) : withoutQuorum(before, cluster, votes);
+            }
+            remarks.addAll(unattended(cluster));
+            plan.between().steps().forEach(order -> cluster.order(ChangePreview.eventOf(order, running)));
+            draft.ifPresent(cluster::update);
+            if (!joining.isEmpty()) {
+                cluster.join(joining);
+            }
+            if (!cluster.scripts().isEmpty()) {
+                return new Preview(List.of(votes), List.of(), List.of(), "event scripts would decide: "
+                        + String.join(", ", cluster.scripts()));
+            }
+            runs.add(new RehearsedChanges(running, _ -> causes, failures, before, state.sightings().toList(), cluster));
+        }
+        return new Preview(List.of(votes), running.declared().stream()
+                .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "");
+    }
+
+    static List<Integer> ids(List<String> names, ServiceConfiguration by) {
+        return by.nodes().keySet().stream().filter(node -> names.contains(by.nameOf(node))).toList();
+    }
+
+    private static Preview failure(List<String> reasons) {
+        return new Preview(List.of(), List.of(), reasons, "", List.of(), true, List.of());
+    }
+
+    /** Why a unit keeps the daemons of its node from stopping, and what to do. */
+    private String obstacle(ServiceName unit, int node, Rehearsal cluster) {
+        var service = running.replicated().serviceOf(unit);
+        String name = running.nameOf(node);
+        String start = "the daemons of " + name + " would not stop, because " + service;
+        if (!state.managers().contains(node)) {
+            return start + " runs there without rgmanager; first run 'quorate start " + name + "'";
+        } else if (state.records().stream().map(VersionedRecord::record)
+                .anyMatch(record -> record.name().equals(unit) && record.is(FAILED))) {
+            return start + " has failed to stop there; repair it, and run 'quorate service stop " + service + "'";
+        } else if (cluster.isHandsOff(node)) {
+            return start + " is paused with its node, and an absent node does not know that; start all nodes, or run"
+                    + " 'quorate resume " + name + "'";
+        }
+        return start + " is paused; run 'quorate service resume " + service + "', or 'quorate pause " + name
+                + "' to keep it running";
+    }
+
+    private List<String> unattended(Rehearsal cluster) {
+        return cluster.unattended().entrySet().stream().map(one -> running.replicated().serviceOf(one.getKey())
+                + " stays on " + running.nameOf(one.getValue()) + ", which is paused.").distinct().toList();
+    }
+
+    /** No manager is left to ask, and only hands-off nodes run anything. */
+    private Preview withoutQuorum(SortedMap<ServiceName, Position> before, Rehearsal cluster, Prediction.Votes votes) {
+        var meanwhile = Position.allIn(cluster);
+        String why = cluster.membership().managers().isEmpty() ? "no node is left to run it" : "quorum is lost";
+        cluster.loseQuorum(List.of());
+        var unattended = cluster.unattended();
+        // Those of nodes whose daemons have stopped earlier.
+        state.records().stream().map(VersionedRecord::record).filter(record -> record.is(STARTED)
+                        && state.silent().contains(record.owner()) && cluster.isHandsOff(record.owner()))
+                .forEach(record -> unattended.put(record.name(), record.owner()));
+        return new Preview(List.of(votes), running.declared().stream().map(service -> {
+            var was = before.get(service);
+            var end = Position.down(Remark.NO_QUORUM).with(service, unattended, running);
+            String owner = meanwhile.get(service).owner();
+            if (was.runs() && !end.runs() || was.node() != 0 && !end.runs() && end.instances().isEmpty()) {
+                return new ServiceChange(service, ServiceChange.Kind.STOPPED, was.node(), owner.isEmpty()
+                        || owner.equals(was.owner()) ? why : "it moves to " + owner + ", and then " + why, List.of());
+            }
+            var stops = was.instances().stream().filter(node -> !end.instances().contains(node)).map(node ->
+                    new ResourceChange(service + "/the instance on " + node, ResourceChange.Deed.STOP, why)).toList();
+            return new ServiceChange(service, stops.isEmpty() ? ServiceChange.Kind.UNTOUCHED
+                    : ServiceChange.Kind.CHANGED, was.node(), "", stops);
+        }).toList(), unattended(cluster), "");
+    }
+}

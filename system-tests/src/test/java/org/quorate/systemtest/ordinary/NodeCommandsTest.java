@@ -1,0 +1,142 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Violations;
+
+/** Nodes stop, start and get new names as their previews say, and orders outlast that. All commands run on node1. */
+@Tag("installed")
+@Tag("nightly")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class NodeCommandsTest extends OneCluster {
+    /** The nodes see neither this host's keys nor its settings. */
+    private static final String SSHD = """
+            set -e
+            mount -t tmpfs -o mode=700 root /root
+            mount -t tmpfs -o mode=755 ssh /etc/ssh
+            mkdir -p /run/sshd /root/.ssh
+            key=/srv/shared/ssh_key
+            [ -e $key ] || ssh-keygen -q -t ed25519 -N '' -f $key
+            cp -p $key /root/.ssh/id_ed25519
+            cp $key.pub /root/.ssh/authorized_keys
+            echo "* $(cat $key.pub)" > /root/.ssh/known_hosts
+            /usr/sbin/sshd -f /dev/null -h $key -o UsePAM=no -o KexAlgorithms=curve25519-sha256""";
+
+    NodeCommandsTest() {
+        super(Layout.THREE, "node-commands");
+    }
+
+    /** shop prefers node1, and db node3. */
+    @BeforeAll
+    void addService() {
+        Needs.programs("/usr/sbin/sshd");
+        cluster.nodes().forEach(node -> sh(node, SSHD + """
+
+                sed -i 's/ node3$/ node3 new3/' /etc/hosts
+                printf '#!/bin/sh\\ncase $1 in start) : > /run/db;; stop) rm -f /run/db;; *) [ -e /run/db ];; esac' \
+                    > /etc/db; chmod +x /etc/db"""));
+        update(Layout.THREE.configuration().replace("<service name=\"shop\"", """
+                <failoverdomains>
+                  <failoverdomain name='one'><failoverdomainnode name='node1'/></failoverdomain>
+                  <failoverdomain name='three'><failoverdomainnode name='node3'/></failoverdomain>
+                </failoverdomains>
+                <service name='db' domain='three'><script name='db' file='/etc/db'/></service>
+                <service name='shop' domain='one'"""), "");
+        exits(0, "clusvcadm --wait && clusvcadm -r shop -m node1");
+    }
+
+    @AfterEach
+    void nothingRanTwice() {
+        Violations.assertNone(cluster.service().twoOwners());
+    }
+
+    private Blade node(int number) {
+        return cluster.nodes().get(number - 1);
+    }
+
+    private String exits(int status, String line) {
+        var output = node(1).run(Cluster.PATIENCE, "sh", "-c", "exec 2>&1; " + line);
+        System.out.println("# " + line + "\n" + output.out());
+        assertThat(output.status()).as(output.out()).isEqualTo(status);
+        return output.out();
+    }
+
+    private List<Blade> runningDb() {
+        return cluster.nodes().stream().filter(node -> NodeFiles.exists(node, "run/db")).toList();
+    }
+
+    private List<Long> starts() {
+        return cluster.nodes().stream().map(node -> NodeFiles.text(node, "var/log/cluster/rgmanager.log").lines()
+                .filter(line -> line.contains("Service service:shop started")).count()).toList();
+    }
+
+    @Test
+    @Order(1)
+    void aStopThatWouldFailIsRefused() {
+        exits(0, "clusvcadm -Z db");
+
+        assertThat(exits(1, "quorate stop --all; s=$?; clusvcadm -U db; exit $s"))
+                .contains("node3 would not stop, because service:db is paused");
+    }
+
+    @Test
+    @Order(2)
+    void ordersOutlastANewNameAndAStopOfAllNodes() {
+        exits(0, "quorate service stop db && clusvcadm --ban db -m node3");
+        assertThat(exits(0, "quorate service set db name=db2")).contains("an order keeps it stopped");
+        var before = starts();
+
+        assertThat(exits(0, "quorate stop --all")).contains("service:shop on node1 stops").doesNotContain("Warning");
+        assertThat(starts()).isEqualTo(before).anyMatch(count -> count > 0);
+        assertThat(exits(0, "quorate start --all")).contains("service:db2 stays stopped", "service:shop: it starts");
+
+        assertThat(runningDb()).isEmpty();
+        assertThat(cluster.owner()).contains(node(1));
+    }
+
+    @Test
+    @Order(3)
+    void aStartNamesTheFailbackAndWaitsForIt() {
+        assertThat(exits(0, "quorate stop")).containsPattern("service:shop on node1 .*moves to node[23]");
+
+        assertThat(exits(0, "quorate start")).contains("moves to node1").doesNotContain("No running service is");
+
+        assertThat(cluster.owner()).contains(node(1));
+    }
+
+    @Test
+    @Order(4)
+    void aRenamedNodeStaysBanned() {
+        exits(0, "clusvcadm -e db2 -m node2");
+
+        assertThat(exits(0, "quorate node rename node3 new3")).contains("service:db2 stays banned", "No running");
+
+        assertThat(exits(0, "clusvcadm --wait && quorate status")).contains("banned from new3");
+        assertThat(runningDb()).containsExactly(node(2));
+    }
+
+    @Test
+    @Order(5)
+    void theWordThatAPausedNodeIsOffReleasesItsServices() {
+        exits(0, "quorate pause node2");
+        assertThat(exits(0, "quorate stop node2 --no-wait")).contains("service:db2 stays on node2");
+        assertThat(runningDb()).containsExactly(node(2));
+        node(2).powerOff();
+        assertThat(exits(1, "quorate start node2 --force")).hasLineCount(1).contains("nothing was started");
+
+        assertThat(exits(0, "quorate resume node2 --off")).containsPattern("service:db2.* node1");
+
+        assertThat(NodeFiles.exists(node(1), "run/db")).isTrue();
+    }
+}
