@@ -137,6 +137,8 @@ class LastingOrdersTest {
         assertThat(cluster.order(lasting(ServiceRequest.DISABLE, "web")).why()).contains("release 0.4.0");
         assertThat(cluster.order(new ServiceOrder.ShutDown(List.of(1, 2))).result()).isEqualTo(ServiceResult.WARNING);
 
+        // An upgraded node that comes up first would keep the order for all.
+        world.withoutProbes.add(2);
         world.withoutProbes.removeIf(_ -> upgraded);
         cutPower();
 
