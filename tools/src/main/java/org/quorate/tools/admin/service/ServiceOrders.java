@@ -42,7 +42,8 @@ final class ServiceOrders {
             return (node.isPresent() ? move(node) : PlannedChange.none(name + " is started already."))
                     .then(storing(step(Plan.Action.ENABLE, Optional.empty())));
         }
-        return PlannedChange.of(effectOf(step), progress -> tellOwner(orders.take(step, progress), progress));
+        return PlannedChange.of(effectOf(step), progress -> tellOwner(orders.take(step, progress), progress))
+                .undoneBy(paths -> anew(paths).stop(), "service", "stop", Names.shortName(name.text()));
     }
 
     /** The order is given also to a disabled service, since its recovery policy may have disabled it. */
@@ -53,10 +54,23 @@ final class ServiceOrders {
                 runs, progress -> {
                     orders.take(step, progress);
                     progress.println(name + " is stopped until 'quorate service start'.");
-                });
+                }).undoneBy(paths -> anew(paths).start(Optional.empty()),
+                        "service", "start", Names.shortName(name.text()));
     }
 
     PlannedChange move(Optional<String> node) throws IOException {
+        var change = moveOneWay(node);
+        return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
+                .map(owner -> change.undoneBy(paths -> anew(paths).move(Optional.of(owner)),
+                        "service", "move", Names.shortName(name.text()), owner)).orElse(change);
+    }
+
+    /** The orders to this service, by the state that the cluster has by then. */
+    private ServiceOrders anew(Paths paths) throws IOException {
+        return new ServiceOrders(paths, name.text());
+    }
+
+    private PlannedChange moveOneWay(Optional<String> node) throws IOException {
         boolean migrates = name.type().equals("vm") && node.isPresent() && isIn("started");
         var step = step(migrates ? Plan.Action.MIGRATE : Plan.Action.RELOCATE, node);
         if (isIn("started") && node.equals(record().map(ClusterStatus.Service::owner))) {
