@@ -13,7 +13,6 @@ import { Login, PasswordAgain } from './pages/login';
 import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview, problems } from './pages/overview';
-import { Review } from './pages/review';
 import { RunningNodes, RunningServices } from './pages/running';
 import { SearchButton } from './pages/search';
 import { Services } from './pages/services';
@@ -48,6 +47,7 @@ const ON_DEMAND = {
   Logs: onDemand('Logs'),
   Quorum: onDemand('Quorum'),
   Resources: onDemand('Resources'),
+  Review: onDemand('Review'),
   Settings: onDemand('Settings'),
   Source: onDemand('Source'),
   Start: onDemand('Start'),
@@ -87,7 +87,7 @@ function navigation(): Page[][] {
     ],
     [
       page('source', 'XML', 'file', ON_DEMAND.Source, 'text'),
-      page('review', t('Review'), 'whatif', Review, 'text'),
+      page('review', t('Review'), 'whatif', ON_DEMAND.Review, 'text'),
       page('history', t('History'), 'history', Versions),
     ],
   ].map((group) => group.filter((one) => one.needs || !isFile()));

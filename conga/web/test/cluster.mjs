@@ -197,7 +197,7 @@ async function refusesAViewer() {
   await fill({ Password: PASSWORD });
   await press('Log in');
   await open('Services', 'web');
-  await page.getByRole('button', { name: 'Disable…', disabled: true }).press('Enter');
+  await page.getByRole('button', { name: 'Stop…', disabled: true }).press('Enter');
   await see('Your role does not allow this');
   await press('Dismiss');
 }
@@ -223,12 +223,12 @@ async function operatesSeveralNodes() {
   await open('Nodes');
   await row(/amcluster3.*Version 4, differs/);
   await fill({ 'Select amcluster2': true, 'Select amcluster3': true });
-  await press('Leave…');
+  await press('Reboot…');
   await see('Quorum is lost', dialog);
   await press('Cancel');
-  await confirm('Maintenance');
-  await row(/amcluster2 member Maintenance/);
-  await row(/amcluster3 member Maintenance/);
+  await confirm('Drain');
+  await row(/amcluster2 member drained/);
+  await row(/amcluster3 member drained/);
   await inspect('nodes');
 }
 
@@ -242,7 +242,7 @@ async function resolvesAConflictThatArisesDuringTheReview() {
   await press('Update the draft');
   await see('alias="works"', page.locator('.cut'));
   await see('Applied on');
-  await Promise.all([page.waitForResponse('**/draft/preview'), sh(3, '/etc/init.d/rgmanager stop')]);
+  await Promise.all([page.waitForResponse('**/config-commands/preview'), sh(3, '/etc/init.d/rgmanager stop')]);
   await press('Revert cluster:factory');
   await see('Your draft has no changes.');
 }
@@ -263,8 +263,8 @@ async function operatesSeveralServices() {
   await open('Services');
   await fill({ 'Select side': true, 'Select web': true });
   for (const [verb, state, owners] of [
-    ['Disable', 'disabled', '[]'],
-    ['Enable', 'started', '[am1]'],
+    ['Stop', 'disabled', '[]'],
+    ['Start', 'started', '[am1]'],
   ]) {
     await confirm(verb);
     await row('side ' + state);

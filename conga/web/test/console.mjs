@@ -1,4 +1,5 @@
 // Steps that the scenarios with luci share.
+import assert from 'node:assert/strict';
 import { inspect, page, request } from './browser.mjs';
 import { answer, dialog, fill, heading, open, press, see } from './controls.mjs';
 
@@ -26,6 +27,17 @@ export async function enrolAll(...numbers) {
 export async function confirm(verb, within) {
   await press(verb + '…', within);
   await answer({}, verb);
+}
+
+let started;
+page.on('response', (response) => /-(commands|actions)$/.test(response.url()) && (started = response));
+
+/** Waits until the task that the page started last has succeeded. */
+export async function idle() {
+  let task = await started.json();
+  const address = new URL('tasks/' + task.id, started.url()).href;
+  while (task.state === 'running') task = await page.evaluate(async (url) => (await fetch(url)).json(), address);
+  assert.equal(task.state, 'succeeded', task.output);
 }
 
 /** Changes the configuration behind the console's back. */

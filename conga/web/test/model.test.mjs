@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cluster, edited, element, load } from './trees.mjs';
 
-const model = await load('tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'offers', 'listing');
+const model = await load('tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'listing');
 
 const cman = (...rest) => element('cman', ...rest);
 const multicast = (attributes) => element('multicast', attributes);
@@ -36,8 +36,9 @@ test('converts a GULM pair, and then finds nothing more', () => {
   const after = edited([element('gulm'), nodes(node({}, fence({ option: 'off' })), node({ nodeid: '1' }))], convert);
   assert.deepEqual(after, [
     nodes(node({ nodeid: '2', votes: '1' }, fence({ action: 'off' })), node({ nodeid: '1', votes: '1' })),
-    cman({ two_node: '1', expected_votes: '1' }),
+    cman(),
   ]);
+  assert.deepEqual(convert(cluster(element('gulm'))).at(-1), model.FIT_VOTES);
   assert.deepEqual(convert(cluster(...after)), []);
 });
 
@@ -125,15 +126,6 @@ test('finds whole names first, whatever their case', () => {
   );
 });
 
-test('nodes without nodeid keep their ids when an earlier one is removed', () => {
-  const all = nodes(...['a', 'b', 'c', 'd'].map((name) => node({ name })));
-  const [left] = edited([all], (root) => model.removeElement(model.nodesOf(root)[0]));
-  assert.deepEqual(
-    left.children.map((one) => one.attributes.nodeid),
-    ['2', '3', '4'],
-  );
-});
-
 test('a list of dependencies follows a new name, and keeps the others when one is removed', () => {
   const service = (name, depend) => element('service', depend ? { name, depend } : { name });
   const rm = element('rm', {}, service('app', 'service:my db vm:queue'), service('my db'));
@@ -145,27 +137,6 @@ test('a list of dependencies follows a new name, and keeps the others when one i
   );
   assert.equal(dependAfter(model.removeElement), 'vm:queue');
 });
-
-const ACTIONS = ['relocate', 'restart', 'disable', 'unlock', 'maintenance-on', 'fence', 'leave'];
-for (const [when, { quorate = true, lost, advice, ...status }, offered] of [
-  ['all is well', {}, ACTIONS.join(' ')],
-  ['starts are locked', { locked: true }, 'disable unlock maintenance-on fence leave'],
-  ['it waits for another service', { advice: 'await-dependency' }, ACTIONS.slice(1).join(' ')],
-  ['another node is lost', { lost: 'c' }, 'restart disable unlock maintenance-on fence leave'],
-  ['the owner is lost', { lost: 'b' }, 'unlock maintenance-on fence leave'],
-  ['rgmanager is stopped', { servicesKnown: false }, 'maintenance-on fence leave'],
-  ['quorum is lost', { quorate: false }, 'leave'],
-])
-  test('offers what can succeed when ' + when, () => {
-    const all = ['a', 'b', 'c'].map((name) => ({ name, state: name === lost ? 'lost' : 'member' }));
-    const services = [{ name: 'web', owner: 'b' }];
-    const state = {
-      agents: { a: '' },
-      problems: advice ? [{ subject: 'web', advice }] : [],
-      status: { quorum: { quorate }, servicesKnown: true, nodes: all, services, ...status },
-    };
-    assert.equal(ACTIONS.filter((action) => model.canSucceed(state, action, 'web')).join(' '), offered);
-  });
 
 for (const [kind, root, base, active, listed] of [
   ['unchanged', 'ab', '', '', 'a, b'],

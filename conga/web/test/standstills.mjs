@@ -68,7 +68,7 @@ async function listsWhatRunsWhateverTheDraftHolds() {
   await type('<half');
   await open('Nodes', 'amcluster2');
   await see('not well-formed');
-  await see('Maintenance…');
+  await see('Drain…');
   await page.goto(ORIGIN + '/c/days/services?filter=till');
   await page.getByRole('link', { name: 'shop' }).click();
   await see(/^Runs on/);
@@ -157,7 +157,7 @@ async function runsTheExamplesOfTheApiGuide() {
     ...[...guide.matchAll(/```sh\n(.*?)```/gs)].map((block) => block[1].replace(/node(\d)/g, 'amcluster$1')),
   ].join('\n');
   const output = await sh(1, `echo ${btoa(script)} | base64 -d | bash -e -o pipefail`);
-  assert.match(output, /service:web started.*"version":5/s);
+  assert.match(output, /service:web started.*gets version 5/s);
   assert.match(await sh(3, 'cat /etc/cluster/cluster.conf'), /PASSW0RD.*name="web" recovery="relocate"/s);
   await page.goto(ORIGIN + '/c/days');
 }
@@ -170,7 +170,7 @@ async function endsAStopThatKeepsFailing() {
   );
   await see(/stop.*till/, alarm);
   await inspectInBothLanguages('failed-stop');
-  await confirm('Disable', alarm);
+  await confirm('Stop', alarm);
   await press('Dismiss');
   await press('It is stopped…', alarm);
   await inspect('standstills/confirm-stopped');

@@ -1,8 +1,8 @@
 // A running cluster of three with luci on the first node: replicas, what is tied to them, and what an order strands.
 import assert from 'node:assert/strict';
 import { page, scenario } from './browser.mjs';
-import { answer, dialog, heading, open, press, row, see } from './controls.mjs';
-import { importCluster, inBothLanguages, installScripts, script, sh, update } from './console.mjs';
+import { answer, dialog, fill, heading, open, press, row, see } from './controls.mjs';
+import { confirm, idle, importCluster, inBothLanguages, installScripts, script, sh, update } from './console.mjs';
 
 const state = (service) => sh(1, `clustat -x -s ${service} | grep -o 'state_str="[a-z]*"'`);
 
@@ -20,14 +20,68 @@ async function showsReplicasAndTheirFollower() {
   await inBothLanguages('ties/healthy', true);
 }
 
+async function restartsTheReplicasInTurn() {
+  await press('Restart…');
+  await see('One step at a time', dialog);
+  await answer({}, 'Restart');
+  await idle();
+}
+
+async function bansPausesAndTakesTheRemedies() {
+  await open('Services', 'web');
+  await press('Ban…');
+  await fill({ Duration: '1h' }, dialog);
+  await see('Is interrupted: web.', dialog);
+  await inBothLanguages('ties/ban');
+  await answer({}, 'Ban');
+  await idle();
+  for (const verb of ['Restart', 'Pause']) {
+    await press(verb + '…');
+    await answer({ Resource: { index: 1 } }, verb);
+    await idle();
+  }
+  await open('Overview');
+  await heading(/of web is paused/);
+  await inBothLanguages('ties/remedies', true);
+  await confirm('Resume');
+  await heading('All is well');
+  await confirm('Clear');
+  await page.getByText('web is banned').waitFor({ state: 'detached' });
+}
+
+async function pausesDrainsAndStopsANode() {
+  await open('Nodes', 'amcluster3');
+  for (const verb of ['Pause', 'Resume', 'Drain', 'End drain', 'Leave', 'Join']) {
+    await confirm(verb);
+    await idle();
+  }
+  await open('Overview');
+  await heading('All is well');
+}
+
+async function undoesAMistypedPathThatWasForced() {
+  await open('Services', 'web');
+  await fill({ file: '/etc/init.d/mistyped' });
+  await open('Review');
+  await see('Goes down: web.');
+  await inBothLanguages('ties/review', true);
+  await fill({ force: true, undo: true, Reason: '试一试' });
+  await press('Apply');
+  await see('the change was undone', page.locator('.messages'));
+  await press('Dismiss');
+  assert.match(await state('web'), /started/);
+  assert.match(await sh(2, 'quorate config history'), /ann.*试一试/);
+  await open('Services', 'pair');
+}
+
 async function asksBeforeItStrandsTheFollower() {
-  await press('Disable…');
+  await press('Stop…');
   await see('Goes down: app.', dialog);
   await inBothLanguages('ties/stranding');
-  await press('Disable', dialog);
+  await press('Stop', dialog);
   assert.ok(await dialog.isVisible());
   assert.match(await state('pair'), /started/);
-  await answer({ 'I accept that these services go down: app': true }, 'Disable');
+  await answer({ 'I accept that these services go down: app': true }, 'Stop');
   await open('Services');
   await row(/app.*stopped/);
   await row(/pair.*disabled/);
@@ -50,6 +104,10 @@ page.setDefaultTimeout(60_000);
 await scenario(
   importCluster,
   showsReplicasAndTheirFollower,
+  restartsTheReplicasInTurn,
+  bansPausesAndTakesTheRemedies,
+  pausesDrainsAndStopsANode,
+  undoesAMistypedPathThatWasForced,
   asksBeforeItStrandsTheFollower,
   showsThatNoReplicaCanTakeOver,
 );

@@ -101,11 +101,11 @@ async function migratesAVirtualMachine() {
   await open('Services');
   await page.getByRole('link', { name: /guest/ }).first().click();
   const to = /amcluster2/.test(await page.getByText(/^Runs on/).innerText()) ? 3 : 2;
-  await press('Migrate…');
+  await press('Move…');
   await fill({ Node: 'amcluster' + to }, dialog);
-  await see('clusvcadm -M vm:guest -m amcluster' + to);
+  await see('quorate service move vm:guest amcluster' + to);
   await inspect('migrate');
-  await answer({}, 'Migrate');
+  await answer({}, 'Move');
   await see('Runs on amcluster' + to);
   assert.equal(await sh(to, `cat /srv/shared/to-am${to}.there; virsh domstate guest`), 'guest\nrunning\n');
 }
@@ -234,7 +234,7 @@ async function exportsTheAuditLog() {
   await inspect('clusters');
   await open('Audit');
   await inspect('audit');
-  assert.match(await downloaded('Export CSV'), /"ann","system".*"fence amcluster3, task/);
+  assert.match(await downloaded('Export CSV'), /"ann","system".*"quorate node fence amcluster3, task/);
 }
 
 async function operatesAServiceInTheEditor() {
@@ -243,7 +243,7 @@ async function operatesAServiceInTheEditor() {
   await open('Management');
   await row(/guest started/);
   await inspect('management');
-  await confirm('Disable', page.getByRole('row', { name: /guest/ }));
+  await confirm('Stop', page.getByRole('row', { name: /guest/ }));
   await row(/guest disabled/);
   assert.match(await sh(2, 'clustat'), /guest.*disabled/);
   await press('Quit');

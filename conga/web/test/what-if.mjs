@@ -48,7 +48,7 @@ export async function offersNoNodeThatCannotTakeTheService() {
   await see('Goes down: web.', board);
   await press('started', board);
   await press('Move…');
-  await see('No other node can take it.', dialog);
+  await see('would fail', dialog);
   await see('amcluster2 cannot take it: in maintenance', dialog);
   await press('Close');
 }

@@ -8,15 +8,12 @@ import {
   domainsOf,
   findAll,
   fullName,
-  keepNodeIds,
   named,
   nameOf,
   nextMethodName,
-  nodeIdOf,
   nodesOf,
   resourcesOf,
   setAttribute,
-  twoNodeMode,
 } from '../model/tree';
 import { isFile } from '../state/api';
 import { applyEdits, catalogue, draftRoot } from '../state/draft';
@@ -76,11 +73,13 @@ export const AddAttribute = ({ element }: { element: Tree }) => (
   </Dialog>
 );
 
+function requireNew(elements: Tree[], name?: string) {
+  if (name && named(elements, name)) throw new Error(t('{0} exists already. Choose another name.', name));
+}
+
 /** Adds an element that has a page of its own, and opens that page. */
 async function create(names: string, attributes: Attributes, more: (path: number[]) => Edit[] = () => []) {
-  if (attributes.name && named(findAll(draftRoot(), names), attributes.name)) {
-    throw new Error(t('{0} exists already. Choose another name.', attributes.name));
-  }
+  requireNew(findAll(draftRoot(), names), attributes.name);
   const { edits, path } = addElement(draftRoot(), names, attributes);
   await applyEdits([...edits, ...more(path)]);
   go(link(pageName.value, fullName(findAll(draftRoot(), names).at(-1)!)));
@@ -140,13 +139,11 @@ export function AddResourceButton({ parent, short }: { parent: Tree; short?: boo
 }
 
 export function AddNode() {
-  const root = draftRoot();
-  const nodeid = String(Math.max(0, ...nodesOf(root).map((node) => Number(nodeIdOf(root, node)) || 0)) + 1);
-  const add = ({ name }: Attributes) =>
-    create('clusternodes/clusternode', { name, nodeid, votes: '1' }, () => [
-      ...keepNodeIds(root),
-      ...twoNodeMode(root, nodesOf(root).length + 1),
-    ]);
+  async function add({ name }: Attributes) {
+    requireNew(nodesOf(draftRoot()), name);
+    await applyEdits([{ op: 'add-node', path: [], name }]);
+    go(link(pageName.value, 'clusternode:' + name));
+  }
   return (
     <Dialog title={t('Add node')} verb={t('Add')} onSubmit={add}>
       <Input name="name" label={t('Name')} help={t('Its host name on the cluster network.')} />

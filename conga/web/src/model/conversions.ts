@@ -1,6 +1,6 @@
 // Changes of cluster.conf that touch several elements: another transport, and the syntax of RHEL 4.
 import { type Edit, type Tree } from '../types';
-import { descendants, findAll, nodesOf, set, setOrAdd, twoNodeMode } from './tree';
+import { descendants, findAll, FIT_VOTES, nodesOf, set, setOrAdd } from './tree';
 
 /** From the end of the file backwards, so that the paths stay valid. These edits must come last. */
 const removals = (root: Tree, gone: Tree[]) =>
@@ -66,10 +66,10 @@ const renameOptions = (root: Tree) =>
 function replaceGulm(root: Tree) {
   const gulm = findAll(root, 'gulm');
   if (!gulm.length) return [];
-  const mode = twoNodeMode(root, nodesOf(root).length);
   return [
     ...nodesOf(root).map((node) => set(node, { votes: '1' })),
-    ...(mode.length ? mode : setOrAdd(root, 'cman', {})),
+    ...setOrAdd(root, 'cman', {}),
     ...removals(root, gulm),
+    FIT_VOTES,
   ];
 }

@@ -1,16 +1,6 @@
 // The edits of the start page's steps: the nodes, their fencing, and a first service.
 import { type Attributes, type Edit, type Tree } from '../types';
-import {
-  fenceUses,
-  hasWatchdog,
-  nameOf,
-  needsTwoNodeMode,
-  nextMethodName,
-  nodesOf,
-  resourcesOf,
-  set,
-  TWO_NODES,
-} from './tree';
+import { fenceUses, hasWatchdog, nameOf, nextMethodName, nodesOf, resourcesOf, set, FIT_VOTES } from './tree';
 
 /** An element to write. A section is merged with the one that exists. */
 interface Part {
@@ -48,14 +38,14 @@ export function startCluster(root: Tree, nodes: string[], { name, transport = ''
       { name, nodeid: String(index + 1), votes: '1' },
       ...when(link, part('multicast', { addr, interface: link })),
     );
-  const votes = needsTwoNodeMode(root, nodes.length) ? TWO_NODES : { two_node: '', expected_votes: '' };
   return [
     set(root, { name }),
     ...write(
       root,
       section('clusternodes', {}, ...nodes.map(node)),
-      section('cman', { ...votes, transport, broadcast: '' }, ...when(addr, section('multicast', { addr }))),
+      section('cman', { transport, broadcast: '' }, ...when(addr, section('multicast', { addr }))),
     ),
+    FIT_VOTES,
   ];
 }
 

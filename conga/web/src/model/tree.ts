@@ -40,11 +40,6 @@ export const nodesOf = (root?: Tree) => findAll(root, 'clusternodes/clusternode'
 const idsArePositions = (root?: Tree) => nodesOf(root).every((node) => !node.attributes.nodeid);
 export const nodeIdOf = (root: Tree | undefined, node: Tree) =>
   idsArePositions(root) ? String(nodesOf(root).indexOf(node) + 1) : node.attributes.nodeid;
-/** Writes down the ids that are only positions, before a node is added or removed. */
-export const keepNodeIds = (root: Tree, removed?: Tree) =>
-  nodesOf(root)
-    .filter((node) => idsArePositions(root) && node !== removed)
-    .map((node) => set(node, { nodeid: nodeIdOf(root, node) }));
 export const devicesOf = (root?: Tree) => findAll(root, 'fencedevices/fencedevice');
 export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/failoverdomain');
 export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
@@ -151,6 +146,8 @@ export function nestedResources(element: Tree) {
  * resources take its place, unless they are to go too.
  */
 export function removeElement(element: Tree, keepNested = true): Edit[] {
+  if (element.name === 'clusternode' && element.parent?.name === 'clusternodes')
+    return [{ op: 'remove-node', path: [], name: nameOf(element) }];
   const root = rootOf(element);
   const optional = referencesTo(element).filter(isOptional);
   const gone = removedWith(element);
@@ -169,9 +166,6 @@ export function removeElement(element: Tree, keepNested = true): Edit[] {
       .reverse();
   return [
     ...optional.map((one) => set(one.from, { [one.key]: one.renamed('') })),
-    ...(element.name === 'clusternode'
-      ? [...keepNodeIds(root, element), ...twoNodeMode(root, nodesOf(root).length - 1)]
-      : []),
     ...descendants(root)
       .filter((one) => gone.has(one))
       .reverse()
@@ -187,16 +181,8 @@ export function setOrAdd(from: Tree, names: string, attributes: Attributes) {
 
 export const hasWatchdog = (root?: Tree) => findAll(root, 'fence_daemon').some((one) => one.attributes.watchdog);
 
-export const TWO_NODES = { expected_votes: '1', two_node: '1' };
-export const needsTwoNodeMode = (root: Tree, nodeCount: number) =>
-  nodeCount === 2 && !findAll(root, 'quorumd').length && !hasWatchdog(root);
-
-/** Switches two-node mode on for two nodes without a quorum disk or watchdog, and off otherwise. */
-export function twoNodeMode(root: Tree, nodeCount: number) {
-  const [cman] = findAll(root, 'cman');
-  if (needsTwoNodeMode(root, nodeCount)) return setOrAdd(root, 'cman', TWO_NODES);
-  return cman?.attributes.two_node === '1' ? [set(cman, { two_node: '', expected_votes: '' })] : [];
-}
+/** Lets the server set two-node mode and the expected votes for the nodes that the draft then has. */
+export const FIT_VOTES: Edit = { op: 'fit-votes', path: [] };
 
 /** How a failover domain ranks a node: lower is better, Infinity is forbidden. */
 export function rankIn(domain: Tree | undefined, node: string) {

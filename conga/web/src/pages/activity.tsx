@@ -9,6 +9,7 @@ import { clusterName, link, useQuery } from '../state/router';
 import { type ClusterEvent, type Task } from '../types';
 import { Check, Choice } from '../ui/dialog';
 import { Filter, Head, Loaded, Section, State, Table, Time, useOptional } from '../ui/parts';
+import { describeCommand } from './command';
 
 const MOST_LANES = 24;
 const HOUR_MS = 3_600_000;
@@ -18,8 +19,10 @@ const loadEvents = () => api<ClusterEvent[]>('GET', inCluster('/events'));
 const subjectOf = (event: ClusterEvent) =>
   shortName(event.subject) || (event.kind === 'config' ? t('Configuration') : t('Quorum'));
 
-export const describeTask = ({ operation }: Task) =>
-  [t(operation.action), shortName(operation.subject), operation.target && '→ ' + operation.target].join(' ');
+export const describeTask = ({ operation, command }: Task) =>
+  command.length
+    ? describeCommand(command)
+    : [t(operation.action), shortName(operation.subject), operation.target && '→ ' + operation.target].join(' ');
 
 export const EventTable = ({ events }: { events: ClusterEvent[] }) => (
   <Table

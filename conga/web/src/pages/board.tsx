@@ -12,7 +12,7 @@ import { type ClusterNode, type Instance, type Service, type Status } from '../t
 import { ask, Dialog } from '../ui/dialog';
 import { Button, NodeGrid, State, usePaging } from '../ui/parts';
 import { FencingCells } from './fencing';
-import { askToPlace, isMovable, NodeActions, ServiceActions } from './operations';
+import { askToPlace, isMovable, NodeActions, NodeOrders, ServiceActions } from './operations';
 import { Verdict, WhatIf } from './what-if';
 
 /** Each node's failure is rehearsed on every node. Beyond this many steps, that is done only on request. */
@@ -70,7 +70,7 @@ export function Board({ status }: { status: Status }) {
             {status.nodes.map((node) => (
               <th scope="col" class={shade(node)}>
                 <a href={link('nodes', node.name)}>{node.name}</a>
-                <State word={nodeState(live.value!, node)} />{' '}
+                <State word={nodeState(live.value!, node)} /> <NodeOrders node={node} />{' '}
                 <Button
                   kind="inline menu"
                   label={t('Actions for {0}', node.name)}

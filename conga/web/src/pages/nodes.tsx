@@ -22,9 +22,10 @@ import { type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Facts, type Parent, State, Time } from '../ui/parts';
 import { Collection, Detail, isDrafted } from './collection';
+import { CommandButton } from './command';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
-import { BulkNodeActions, NodeActions, OperationButton } from './operations';
+import { BulkNodeActions, isPaused, NodeActions, NodeOrders, OperationButton } from './operations';
 import { problems } from './overview';
 import { Loss } from './what-if';
 
@@ -57,6 +58,10 @@ export function Nodes() {
         verb={t('Start all')}
         outcome={t('The cluster software starts on these nodes.')}
       />
+      <CommandButton commands={[['pause']]} label={t('Pause all')} />
+      {live.value!.status.nodes.some((node) => isPaused(node.name)) && (
+        <CommandButton commands={[['resume']]} label={t('Resume all')} />
+      )}
       {canStopAll() && (
         <Button needs="NODE" onClick={() => ask(<StopCluster />)}>
           {t('Stop all')}…
@@ -124,7 +129,7 @@ function liveCells(name: string) {
   const node = nodeStatus(name);
   return [
     <>
-      <State word={stateOf(name)!} /> {node?.maintenance && <State word={t('Maintenance')} tone="warn" />}
+      <State word={stateOf(name)!} /> <NodeOrders node={node} />
       {node?.state === 'member' && !node.rgmanager && <State word={t('no rgmanager')} tone="warn" />}
     </>,
     runningOn(name).length,

@@ -3,6 +3,7 @@ export { Account, Audit, Users } from './access';
 export { Certificate } from './certificate';
 export { Quorum, Resources, Settings } from './configuration';
 export { Logs } from './logs';
+export { Review } from './review';
 export { Source } from './source';
 export { Start } from './start';
 export { Topology } from './topology';

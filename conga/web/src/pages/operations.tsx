@@ -1,22 +1,22 @@
-// Immediate actions on services and nodes. Each says what it will do before it is done.
-import { effect } from '@preact/signals';
+// The buttons of services and nodes, and the dialog of those actions that are no command of `quorate`.
 import { type ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
 import { problemsOf } from '../model/health';
-import { canSucceed } from '../model/offers';
-import { shortName } from '../model/tree';
-import { api, atNode, inCluster, may } from '../state/api';
-import { live, nodeStatus, serviceStatus } from '../state/live';
-import { usePlaces } from '../state/what-if';
-import { type Attributes, type ClusterNode, type Service, type Task } from '../types';
-import { ask, Choice, Dialog } from '../ui/dialog';
-import { Button, Note, Waiting } from '../ui/parts';
+import { descendants, fullName, nameOf, servicesOf, shortName } from '../model/tree';
+import { api, atNode, inCluster, isFile, may } from '../state/api';
+import { activeRoot } from '../state/draft';
+import { live, nodeStatus } from '../state/live';
+import { succeeded } from '../state/tasks';
+import { type ClusterNode, type Service, type Task } from '../types';
+import { ask, Dialog } from '../ui/dialog';
+import { Button, Note, State } from '../ui/parts';
 import { ConnectNode } from './clusters';
-import { Loss, useConsequences } from './what-if';
+import { askToRun, CommandButton, type Order } from './command';
+import { useReboot } from './what-if';
 
-const PERMISSIONS = { service: 'SERVICE', node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
+const PERMISSIONS = { node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
 
 interface Operation {
   group: keyof typeof PERMISSIONS;
@@ -24,62 +24,34 @@ interface Operation {
   subjects: string[];
   verb: string;
   outcome: ComponentChildren;
-  /** Asks for a node that can take the service: other than its owner, and this one at first. */
-  placed?: { owner: string; first?: string };
   /** The node whose daemon the subject is. */
   machine?: string;
-  leavesFirst?: boolean;
   /** The node about which the user confirms something. */
   checked?: string;
 }
 
-/** Waits for the result of a task to appear in the live state. */
-async function succeeded(id: string) {
-  let stop = () => {};
-  const task = await new Promise<Task | undefined>((done) => {
-    let seen = false;
-    stop = effect(() => {
-      const found = live.value?.tasks.find((one) => one.task.id === id)?.task;
-      if (found ? found.state !== 'running' : seen || !live.value) done(found);
-      seen ||= !!found;
-    });
-  });
-  stop();
-  if (task?.state !== 'succeeded') throw new Error(t('A step did not succeed. The remaining ones were not started.'));
-}
-
-function Confirm({ group, action, subjects, verb, outcome, placed, machine, leavesFirst, checked }: Operation) {
-  const { places, error } = usePlaces(!!placed);
-  const own = places?.get(subjects[0]);
-  const takers = own?.nodes.filter((name) => name !== placed?.owner) ?? [];
-  const targets = action === 'migrate' || (action === 'relocate' && !takers.length) ? takers : ['', ...takers];
-  const [picked, choose] = useState(placed?.first ?? '');
-  const chosen = targets.includes(picked) ? picked : targets[0];
-  const ready = !placed || (!!(places || error) && targets.length > 0);
-  const leaves = !!leavesFirst || /^(leave|reboot)$/.test(action);
-  const consequences = useConsequences(ready && !machine ? action : '', subjects, placed ? chosen : '', leaves);
+function Confirm({ group, action, subjects, verb, outcome, machine, checked }: Operation) {
+  const consequences = useReboot(action === 'reboot' ? subjects : []);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
-  async function start({ target }: Attributes) {
+  async function start() {
     for (const subject of subjects) {
-      if (leavesFirst)
-        await succeeded((await api<Task>('POST', inCluster('/node-actions'), { action: 'leave', subject })).id);
       if (cancelled.current) return;
-      const { id } = await api<Task>(
+      const task = await api<Task>(
         'POST',
         machine ? atNode(machine, `${group}-actions`) : inCluster(`/${group}-actions`),
-        { action, subject, target: checked ?? target },
+        { action, subject, target: checked },
       );
       // Nodes must join together to reach quorum. Anything else goes in turn, and ends at the first failure.
-      if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(id);
+      if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(task);
     }
   }
   return (
     <Dialog
       title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
-      verb={ready && consequences.ready ? verb : undefined}
+      verb={consequences.ready ? verb : undefined}
       onSubmit={start}
-      danger={/fence|confirm|leave|reboot|disable|stop/.test(action)}
+      danger={/confirm|reboot|stop/.test(action)}
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       {outcome && <p>{outcome}</p>}
@@ -88,102 +60,98 @@ function Confirm({ group, action, subjects, verb, outcome, placed, machine, leav
         problemsOf(live.value)
           .filter((one) => one.kind.startsWith('override-'))
           .map((one) => <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>)}
-      {placed && !places && (error ? <Note tone="error">{error.message}</Note> : <Waiting />)}
-      {placed && places && !targets.length && <Note tone="warn">{t('No other node can take it.')}</Note>}
-      {placed && ready && (
-        <Choice
-          key={targets.join()}
-          initial={chosen}
-          name="target"
-          onChange={choose}
-          label={t('Node')}
-          options={targets.map((name) => [name, name || t('the best one')])}
-        />
-      )}
-      {action !== 'enable' &&
-        Object.entries(own?.barred ?? {}).map(([node, why]) => (
-          <p class="help">
-            {node} {t('cannot take it')}: <code>{why}</code>
-          </p>
-        ))}
       {consequences.view}
       <p class="muted">
         {t('In a shell:')}{' '}
-        <code>
-          {leavesFirst && commandOf('leave', subjects[0]) + ' && '}
-          {subjects.map((one) => commandOf(action, one, machine ?? chosen)).join(action === 'join' ? ' & ' : ' && ')}
-        </code>
+        <code>{subjects.map((one) => commandOf(action, one, machine)).join(action === 'join' ? ' & ' : ' && ')}</code>
       </p>
     </Dialog>
   );
 }
 
-/** For those of the subjects with which the operation can succeed now; without any, there is no button. */
-export function OperationButton(operation: Operation) {
-  const subjects = operation.subjects.filter((one) => canSucceed(live.value!, operation.action, one));
-  return subjects.length ? (
-    <Button
-      needs={PERMISSIONS[operation.group]}
-      kind={operation.group === 'fence' ? 'danger' : undefined}
-      onClick={() => ask(<Confirm {...operation} subjects={subjects} />)}
-    >
-      {operation.verb}…
-    </Button>
-  ) : null;
-}
+export const OperationButton = (operation: Operation) => (
+  <Button
+    needs={PERMISSIONS[operation.group]}
+    kind={operation.group === 'fence' ? 'danger' : undefined}
+    onClick={() => ask(<Confirm {...operation} />)}
+  >
+    {operation.verb}…
+  </Button>
+);
 
-export const takesServices = (node: ClusterNode) => node.state === 'member' && node.rgmanager && !node.maintenance;
+const hasProblem = (kind: string, subject: string) =>
+  !!live.value?.problems.some((one) => one.kind === kind && one.subject === subject);
+
+export const isPaused = (node: string) => hasProblem('hands-off', node);
+
+/** The orders that stand for a node. */
+export const NodeOrders = ({ node }: { node?: ClusterNode }) => (
+  <>
+    {node?.maintenance && <State word={t('drained')} tone="warn" />}{' '}
+    {node && isPaused(node.name) && <State word={t('paused')} tone="warn" />}
+  </>
+);
 
 export const isMovable = (service: Service, state: string) =>
-  /^(started|stopped|disabled)$/.test(state) &&
-  !service.frozen &&
-  may('SERVICE') &&
-  canSucceed(live.value!, 'relocate', service.name);
+  /^(started|stopped|disabled)$/.test(state) && !service.frozen && may('SERVICE');
 
-function placing(service: Service, first?: string): Operation {
-  const common = { group: 'service' as const, subjects: [service.name], placed: { owner: service.owner, first } };
-  return service.owner
-    ? {
-        ...common,
-        action: 'relocate',
-        verb: t('Move'),
-        outcome: t('It stops on {0} and is down until it has started on the other node.', service.owner),
-      }
-    : { ...common, action: 'enable', verb: t('Enable'), outcome: t('It starts, and is recovered if it fails.') };
+const placing = ({ name, owner, state }: Service, first?: string): Order => ({
+  commands: [['service', owner || state === 'started' ? 'move' : 'start', shortName(name)]],
+  placed: { service: name, first },
+});
+
+export const askToPlace = (service: Service, node?: string) => askToRun(placing(service, node));
+
+const option = (text: string, ...words: string[]) => ({ text, words });
+
+/** The editor's file may be that of another cluster, so it names no resources. */
+function resourceChoice(service: string) {
+  const resources = servicesOf(isFile() ? undefined : activeRoot())
+    .filter((one) => fullName(one) === service)
+    .flatMap(descendants)
+    .filter((one) => one.name !== 'action' && nameOf(one))
+    .map(fullName);
+  return {
+    label: t('Resource'),
+    options: [option(t('the whole service')), ...resources.map((one) => option(one, one))],
+  };
 }
 
-export const askToPlace = (service: Service, node?: string) => ask(<Confirm {...placing(service, node)} />);
+function banChoices({ owner }: Service) {
+  const nodes = [...new Set([owner, ...live.value!.status.nodes.map((one) => one.name)])].filter(Boolean);
+  const times = ['10m', '1h', '8h', '1d', '7d'].map((time) => option(time, '--for', time));
+  return [
+    { label: t('Node'), options: nodes.map((name) => option(name, name)) },
+    { label: t('Duration'), options: [option(t('until it is cleared')), ...times] },
+  ];
+}
 
 export function ServiceActions({ service }: { service: Service }) {
-  const offer = (action: string, verb: string, outcome: string, placed?: Operation['placed']) => (
-    <OperationButton group="service" subjects={[service.name]} {...{ action, verb, outcome, placed }} />
+  const offer = (verb: string, ...choices: Required<Order>['choices']) => (
+    <CommandButton commands={[['service', verb, shortName(service.name)]]} choices={choices} />
   );
-  const started = service.state === 'started';
-  if (service.frozen) return offer('unfreeze', t('Unfreeze'), t('It is checked and recovered again.'));
+  if (service.frozen) return offer('resume');
   if (service.state === 'failed') return <FailedStopActions service={service} />;
+  const started = service.state === 'started';
+  const resource = resourceChoice(service.name);
   return (
     <>
-      {/^(started|stopped|disabled)$/.test(service.state) && <OperationButton {...placing(service)} />}
-      {started &&
-        service.name.startsWith('vm:') &&
-        offer('migrate', t('Migrate'), t('It keeps running while it moves.'), { owner: service.owner })}
-      {service.partial && offer('convalesce', t('Repair'), t('Its failed resources are started again.'))}
-      {started && offer('restart', t('Restart'), t('It is down while it stops and starts on the same node.'))}
-      {started && offer('freeze', t('Freeze'), t('It is not checked or recovered until you unfreeze it.'))}
-      {started && offer('stop', t('Stop'), t('It is down until the next change in the cluster.'))}
-      {service.state !== 'disabled' && offer('disable', t('Disable'), t('It is down until you enable it.'))}
+      <CommandButton {...placing(service)} />
+      {started && offer('restart', resource)}
+      {started && offer('pause', resource)}
+      {hasProblem('resource-paused', service.name) && offer('resume', resource)}
+      {offer('ban', ...banChoices(service))}
+      {offer('clear', { label: t('Bans'), options: [option(t('lift them')), option(t('keep them'), '--keep-bans')] })}
+      {service.state !== 'disabled' && offer('stop')}
     </>
   );
 }
 
 const FailedStopActions = ({ service: { name, lastOwner } }: { service: Service }) => (
   <>
-    <OperationButton
-      group="service"
-      action="disable"
-      subjects={[name]}
-      verb={t('Disable')}
-      outcome={t('The stop is tried again on {0}. If it succeeds, you can enable the service.', lastOwner)}
+    <CommandButton
+      commands={[['service', 'stop', shortName(name)]]}
+      purpose={t('The stop is tried again on {0}. If it succeeds, you can start the service.', lastOwner)}
     />
     <OperationButton
       group="fence"
@@ -192,29 +160,20 @@ const FailedStopActions = ({ service: { name, lastOwner } }: { service: Service 
       checked={lastOwner}
       verb={t('It is stopped')}
       outcome={t(
-        'First make sure that none of its processes, mounts and addresses is left on {0}. It is then disabled, and you can enable it. Whatever is left would run twice, and shared data can be destroyed.',
+        'First make sure that none of its processes, mounts and addresses is left on {0}. It is then disabled, and you can start it. Whatever is left would run twice, and shared data can be destroyed.',
         lastOwner,
       )}
     />
   </>
 );
 
-/** Each action applies to those of the services that are in a state for it. */
-export function BulkServiceActions({ names }: { names: string[] }) {
-  function offer(states: RegExp, action: string, verb: string, outcome: string) {
-    const subjects = names.filter(
-      (name) => states.test(serviceStatus(name)?.state ?? '') && !serviceStatus(name)!.frozen,
-    );
-    return subjects.length > 0 && <OperationButton group="service" {...{ subjects, action, verb, outcome }} />;
-  }
-  return (
-    <>
-      {offer(/stopped|disabled/, 'enable', t('Enable'), t('They start one after the other.'))}
-      {offer(/started/, 'restart', t('Restart'), t('Each is down while it stops and starts on the same node.'))}
-      {offer(/^(?!disabled)./, 'disable', t('Disable'), t('They are down until you enable them.'))}
-    </>
-  );
-}
+export const BulkServiceActions = ({ names }: { names: string[] }) => (
+  <>
+    {['start', 'restart', 'stop'].map((verb) => (
+      <CommandButton commands={names.map((name) => ['service', verb, shortName(name)])} />
+    ))}
+  </>
+);
 
 export function BulkNodeActions({ names }: { names: string[] }) {
   const subjects = names.filter((name) => live.value!.agents[name] === '');
@@ -224,8 +183,8 @@ export function BulkNodeActions({ names }: { names: string[] }) {
   return subjects.length ? (
     <>
       {offer('node', 'join', t('Join'), t('The cluster software starts on these nodes.'))}
-      {offer('cluster', 'maintenance-on', t('Maintenance'), t('Their services move away. They keep their votes.'))}
-      {offer('node', 'leave', t('Leave'), '')}
+      <CommandButton commands={subjects.map((name) => ['node', 'drain', name])} />
+      <CommandButton commands={subjects.map((name) => ['stop', name])} />
       {offer('node', 'reboot', t('Reboot'), '')}
     </>
   ) : null;
@@ -235,22 +194,30 @@ export function BulkNodeActions({ names }: { names: string[] }) {
 export function FenceDrill({ name }: { name: string }) {
   const node = nodeStatus(name);
   if (node?.state !== 'member') return null;
-  const verb = t('Test by fencing');
-  const outcome = t('It leaves the cluster, and is then fenced with the applied methods.');
-  return <OperationButton group="fence" action="fence" leavesFirst subjects={[name]} {...{ verb, outcome }} />;
+  return (
+    <CommandButton
+      commands={[
+        ['stop', name],
+        ['node', 'fence', name],
+      ]}
+      label={t('Test by fencing')}
+      purpose={t('It leaves the cluster, and is then fenced with the applied methods.')}
+    />
+  );
 }
 
-export const ConfirmOff = ({ name }: { name: string }) => (
-  <OperationButton
-    group="fence"
-    action="confirm-off"
-    subjects={[name]}
-    verb={t('It is off')}
-    outcome={t(
-      'Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.',
-    )}
-  />
-);
+export const ConfirmOff = ({ name }: { name: string }) =>
+  hasProblem('node-lost', name) && (
+    <OperationButton
+      group="fence"
+      action="confirm-off"
+      subjects={[name]}
+      verb={t('It is off')}
+      outcome={t(
+        'Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.',
+      )}
+    />
+  );
 
 export function NodeActions({ name }: { name: string }) {
   const node = nodeStatus(name);
@@ -267,21 +234,11 @@ export function NodeActions({ name }: { name: string }) {
         </Button>
       )}
       {reachable && !node?.rgmanager && offer('node', 'join', t('Join'), t('The cluster software starts on it.'))}
-      {node &&
-        (node.maintenance
-          ? offer('cluster', 'maintenance-off', t('End maintenance'), t('It takes services again.'))
-          : offer('cluster', 'maintenance-on', t('Maintenance'), t('Its services move away. It keeps its vote.')))}
-      {reachable && member && offer('node', 'leave', t('Leave'), '')}
+      <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
+      <CommandButton commands={[[isPaused(name) ? 'resume' : 'pause', name]]} />
+      {reachable && member && <CommandButton commands={[['stop', name]]} />}
       {reachable && offer('node', 'reboot', t('Reboot'), '')}
-      {node &&
-        offer(
-          'fence',
-          'fence',
-          t('Fence'),
-          <>
-            {t('It is cut off at once, without a shutdown.')} {member && <Loss nodes={[name]} />}
-          </>,
-        )}
+      <CommandButton commands={[['node', 'fence', name]]} />
       <ConfirmOff name={name} />
     </>
   );

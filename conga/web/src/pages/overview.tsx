@@ -8,6 +8,7 @@ import { type Status } from '../types';
 import { Age, Facts, Icon, Note, Section, useOptional, usePaging, Waiting } from '../ui/parts';
 import { EventTable } from './activity';
 import { Board } from './board';
+import { CommandButton } from './command';
 import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
 import { ServiceActions } from './operations';
@@ -55,7 +56,7 @@ export function Overview() {
           {worst && !alarm && (
             <div class="rows">
               {shown.map((problem) => (
-                <Note tone={problem.tone}>
+                <Note tone={problem.tone} action={<CommandButton commands={[problem.command]} />}>
                   <Advice {...problem} />
                 </Note>
               ))}
@@ -101,6 +102,7 @@ function Notices({ all }: { all: Problem[] }) {
                 one.remedy
               )}
             </p>
+            <CommandButton commands={[one.command]} />
           </li>
         ))}
       </ul>
@@ -167,12 +169,12 @@ function Clock({ sinceMs }: { sinceMs: number }) {
   );
 }
 
-function WayOut({ kind, subject }: Problem) {
-  const service = /^service-(failed|down|given-up)$/.test(kind) && serviceStatus(subject);
+function WayOut({ kind, subject, command }: Problem) {
+  const service = kind === 'service-failed' && serviceStatus(subject);
   if (kind === 'node-lost') return <LostNodeActions name={subject} />;
   return (
     <div class="actions">
-      {service && <ServiceActions service={service} />}
+      {service ? <ServiceActions service={service} /> : <CommandButton commands={[command]} />}
       {/^(no-quorum|minority)$/.test(kind) && <AbsentNodesButton minority={kind === 'minority'} />}
     </div>
   );

@@ -1,15 +1,17 @@
 // The draft before it is applied: findings, effect and difference.
-import { type DraftApplied } from '../api-types';
+import { type CommandReport, type DraftApplied } from '../api-types';
 import { t, translateMessage } from '../i18n';
 import { api, banner, inCluster, isFile, may, session } from '../state/api';
-import { draft, draftRequest, loadDraft } from '../state/draft';
+import { activeRoot, draft, draftRequest, loadDraft } from '../state/draft';
 import { live } from '../state/live';
 import { link } from '../state/router';
-import { type Attributes, type ClusterNode, type Impact } from '../types';
+import { succeeded } from '../state/tasks';
+import { type Attributes, type ClusterNode, type Impact, type Task } from '../types';
 import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Difference, twoColumns } from '../ui/difference';
 import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
 import { Changes } from './changes';
+import { Report } from './command';
 import { FenceWarnings } from './fencing';
 import { strandedBy, Stranding } from './what-if';
 
@@ -58,7 +60,7 @@ export function Review() {
           <Section title={t('Effect')}>
             <Loaded
               key={revision}
-              from={() => api<Impact>('POST', inCluster('/draft/preview'))}
+              from={() => preview(revision)}
               version={JSON.stringify([live.value?.status.quorum, live.value?.status.nodes])}
             >
               {(impact) => (
@@ -67,10 +69,14 @@ export function Review() {
                   {isFile() ? (
                     <p>{t('{0} is replaced. The three previous versions are kept beside it.', session.value!.file!)}</p>
                   ) : (
-                    <ImpactNotes impact={impact} />
+                    'refusals' in impact && <ImpactNotes impact={impact} />
                   )}
                   {live.value?.status.node && <Recipients nodes={live.value.status.nodes} />}
-                  {!impact.refusals.length && <ApplyForm revision={revision} impact={impact} />}
+                  {'result' in impact ? (
+                    <CommandForm revision={revision} report={impact} />
+                  ) : (
+                    !impact.refusals.length && <ApplyForm revision={revision} impact={impact} />
+                  )}
                 </div>
               )}
             </Loaded>
@@ -78,6 +84,34 @@ export function Review() {
         )}
       </div>
     </>
+  );
+}
+
+/** `quorate` judges the draft, except for a planner, a file, a stopped cluster and nodes with an older ricci. */
+async function preview(revision: string) {
+  try {
+    if (!isFile() && may('APPLY'))
+      return await api<CommandReport>('POST', inCluster('/config-commands/preview'), { revision });
+  } catch (error) {
+    if ((error as Error).cause !== 'no-command') throw error;
+  }
+  return api<Impact>('POST', inCluster('/draft/preview'));
+}
+
+function CommandForm({ revision, report }: { revision: string; report: CommandReport }) {
+  async function apply({ comment, force, undo }: Attributes) {
+    const update = { revision, comment, force: !!force, undoOnFailure: !!undo };
+    await succeeded(await api<Task>('POST', inCluster('/config-commands'), update));
+    await loadDraft();
+    announce(t('Version {0} is applied.', activeRoot()!.attributes.config_version), []);
+  }
+  if (report.result === 'failed') return <Report of={report} />;
+  return (
+    <SubmitForm verb={t('Apply')} danger={report.result === 'refused'} onSubmit={apply}>
+      <Report of={report} />
+      <Input name="comment" label={t('Reason')} optional help={t('Shown in the history.')} />
+      <Check name="undo" label={t('Undo the change if a service fails')} />
+    </SubmitForm>
   );
 }
 

@@ -46,7 +46,7 @@ const resourceNames = (service: Tree) =>
 
 export function Services() {
   const actions =
-    live.value &&
+    live.value?.status.servicesKnown &&
     (live.value.status.locked ? (
       <OperationButton
         group="cluster"
@@ -92,7 +92,7 @@ export function Services() {
           ? [
               <>
                 <State word={stateOf(one)!} />{' '}
-                {serviceStatus(fullName(one))?.frozen && <State word={t('frozen')} tone="warn" />}
+                {serviceStatus(fullName(one))?.frozen && <State word={t('paused')} tone="warn" />}
                 {serviceStatus(fullName(one))?.partial && <State word={t('partly failed')} tone="warn" />}
               </>,
               serviceStatus(fullName(one))?.owner,

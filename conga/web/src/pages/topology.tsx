@@ -15,7 +15,7 @@ import { usePlaces } from '../state/what-if';
 import { type ClusterNode, type Service, type Tree } from '../types';
 import { download, toPng, toSvg } from '../ui/download';
 import { Button, Head, NodeGrid, Section, State, usePaging, Waiting } from '../ui/parts';
-import { askToPlace, isMovable } from './operations';
+import { askToPlace, isMovable, NodeOrders } from './operations';
 import { problems } from './overview';
 
 const MOST_CHIPS = 12;
@@ -156,7 +156,7 @@ function Host({ node, places }: { node: ClusterNode; places?: Map<string, Predic
       onDrop={drop}
     >
       <a href={link('nodes', node.name)}>{node.name}</a>
-      <State word={nodeState(live.value!, node)} /> {node.maintenance && <State word={t('Maintenance')} tone="warn" />}
+      <State word={nodeState(live.value!, node)} /> <NodeOrders node={node} />
       <Chips services={live.value!.status.services.filter((service) => service.owner === node.name)} />
       <small>{moving ? obstacle(moving, node, places) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
     </div>

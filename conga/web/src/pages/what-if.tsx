@@ -1,13 +1,12 @@
 // Predictions of failures: in a line, and in a dialog with every service.
 import { useState } from 'preact/hooks';
 import { type Impact, type Outcome, type Prediction } from '../api-types';
-import { t, translateMessage } from '../i18n';
+import { t } from '../i18n';
 import { nameOf, nodesOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
-import { isFile } from '../state/api';
 import { activeRoot, draft, draftRoot } from '../state/draft';
-import { live, nodeStatus } from '../state/live';
-import { useForecast, useImpact, useLeave } from '../state/what-if';
+import { nodeStatus } from '../state/live';
+import { useForecast, useLeave } from '../state/what-if';
 import { type Tree } from '../types';
 import { Check, Dialog } from '../ui/dialog';
 import { Button, Note, State, usePaging, Waiting } from '../ui/parts';
@@ -26,9 +25,7 @@ const FATE_TONES = {
   disabled: 'off',
 };
 
-const PREDICTED = /^(enable|disable|stop|restart|relocate|migrate|unfreeze|maintenance-on|maintenance-off)$/;
-
-const few = (names: string[]) =>
+export const few = (names: string[]) =>
   names.slice(0, MOST_NAMES).join(', ') + (names.length > MOST_NAMES ? ` +${names.length - MOST_NAMES}` : '');
 
 function summary({ verdict, votes, unfenced, services }: Prediction) {
@@ -87,52 +84,21 @@ export const Stranding = ({ services }: { services: string[] }) =>
     />
   ) : null;
 
-/** The predicted effect of a planned action, for its dialog; `ready` once there is nothing more to wait for. */
-export function useConsequences(action: string, subjects: string[], target: string, leaves: boolean) {
-  const down = subjects.filter((name) => leaves && nodeStatus(name)?.state === 'member');
-  const ordered = PREDICTED.test(action) && !isFile() && !!live.value?.status.servicesKnown;
-  const leave = useLeave(down);
-  const impact = useImpact(ordered ? { action, subjects, target } : undefined);
-  const error = leave.error ?? impact.error;
-  const prediction = leave.data?.predictions[0];
-  const others = impact.data?.services.filter((one) => one.interrupts && !subjects.includes(one.name)) ?? [];
-  const meant = (name: string) => /^(disable|stop)$/.test(action) && subjects.includes(name);
-  const stranded = impact.data
-    ? strandedBy(impact.data).filter((name) => !meant(name))
-    : (prediction?.services.filter((one) => /^(stops|waits)$/.test(one.fate)).map((one) => one.service) ?? []);
-  const interrupted = others.map((one) => one.name).filter((name) => !stranded.includes(name));
-  const sentences = [
-    stranded.length && t('Goes down: {0}.', few(stranded.map(shortName))),
-    interrupted.length && t('Is interrupted: {0}.', few(interrupted.map(shortName))),
-  ];
-  const unharmed = /^maintenance/.test(action) ? t('Nothing moves.') : t('No other service is interrupted.');
-  const asked = ordered || down.length > 0;
-  const view = (asked || leaves) && (
+/** The predicted effect of rebooting nodes, for a dialog; `ready` once there is nothing more to wait for. */
+export function useReboot(nodes: string[]) {
+  const down = nodes.filter((name) => nodeStatus(name)?.state === 'member');
+  const { data, error } = useLeave(down);
+  const prediction = data?.predictions[0];
+  const stranded = prediction?.services.filter((one) => /^(stops|waits)$/.test(one.fate)) ?? [];
+  const view = nodes.length > 0 && (
     <>
       <p class="loss" aria-live="polite">
-        {prediction ? (
-          <Verdict of={prediction} />
-        ) : impact.data ? (
-          <State word={sentences.filter(Boolean).join(' ') || unharmed} tone={stranded.length ? 'error' : 'ok'} />
-        ) : asked ? (
-          <Unanswered error={error} />
-        ) : (
-          t('Nothing moves.')
-        )}
+        {prediction ? <Verdict of={prediction} /> : down.length ? <Unanswered error={error} /> : t('Nothing moves.')}
       </p>
-      {impact.data?.services
-        .filter((one) => stranded.includes(one.name))
-        .slice(0, MOST_NAMES)
-        .map((one) => (
-          <code>{one.lines[0]}</code>
-        ))}
-      {impact.data?.notices.map((line) => (
-        <Note tone="warn">{translateMessage(line)}</Note>
-      ))}
-      <Stranding services={stranded} />
+      <Stranding services={stranded.map((one) => one.service)} />
     </>
   );
-  return { view, ready: !asked || !!(prediction || impact.data || error) };
+  return { view, ready: !down.length || !!(prediction || error) };
 }
 
 /** Check boxes for what can still fail in a configuration, and what is ticked. */

@@ -50,7 +50,7 @@ export async function api<T = unknown>(method: string, path: string, body?: unkn
   if (answer.code === 'fresh-login' && (await new Promise<boolean>((done) => (passwordWanted.value = done)))) {
     return api(method, path, body);
   }
-  throw new Error(t(answer.title));
+  throw new Error(t(answer.title), { cause: answer.code });
 }
 
 function interrupt() {

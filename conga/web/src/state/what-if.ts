@@ -1,7 +1,7 @@
 // The server's answers to where services can run and would run. They are asked again when the cluster changes.
 import { computed } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { type Forecast, type Impact, type PredictionsPlaces } from '../api-types';
+import { type Forecast, type PredictionsPlaces } from '../api-types';
 import { api, inCluster } from './api';
 import { draft } from './draft';
 import { live, now } from './live';
@@ -68,9 +68,6 @@ function useSteady<T>(path: string) {
   const last = useAnswer<T>(path, situation.value, 0);
   return path && last.path === path ? last : { data: undefined, error: undefined };
 }
-
-export const useImpact = (order?: { action: string; subjects: string[]; target: string }) =>
-  useSteady<Impact>(pathOf('effect', order));
 
 export const useLeave = (down: string[]) =>
   useSteady<Forecast>(pathOf('what-if', down.length ? { down, clean: true } : undefined));

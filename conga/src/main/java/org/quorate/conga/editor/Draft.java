@@ -29,7 +29,7 @@ public final class Draft {
     private final Optional<Path> file;
     private final SecretMask mask;
     private final Deque<Content> undo = new ArrayDeque<>();
-    private Content content = new Content(new ConfigText(""), new ConfigText(""), "", Map.of(), List.of());
+    private Content content = new Content(new ConfigText(""), new ConfigText(""), "", Map.of(), List.of(), false);
 
     /**
      * One state of the draft.
@@ -38,9 +38,10 @@ public final class Draft {
      * @param revision  changes with the text, so that two windows cannot overwrite each other
      * @param typed     the typed secrets
      * @param described the agents' secret parameters with which the text was sealed, and must be masked
+     * @param submitted whether a task was asked to apply this text
      */
     private record Content(ConfigText base, ConfigText text, String revision, Map<String, String> typed,
-            List<String> described) {
+            List<String> described, boolean submitted) {
         int size() {
             return text.text().length() + 1
                     + typed.entrySet().stream().mapToInt(one -> one.getKey().length() + one.getValue().length()).sum();
@@ -100,11 +101,17 @@ public final class Draft {
         }
     }
 
-    /** Lets a draft without changes follow the active configuration. */
+    /** Lets a draft follow the active configuration if it has no changes, or if a task has applied them. */
     void follow(ConfigText current, List<String> described) throws IOException {
-        if (!changed() && !(base().equals(current) && content.described().containsAll(described))) {
+        boolean applied = content.submitted() && completeText().withVersion(current.version()).equals(current);
+        if (applied || (!changed() && !(base().equals(current) && content.described().containsAll(described)))) {
             reset(current, described);
         }
+    }
+
+    /** Notes that a task is to apply the text. The draft stays until that has happened. */
+    void submit() throws IOException {
+        keep(new Content(base(), content.text(), revision(), content.typed(), content.described(), true));
     }
 
     void reset(ConfigText current, List<String> described) throws IOException {
@@ -179,8 +186,11 @@ public final class Draft {
         // A draft without changes is not stored, but an open page needs its revision again after a restart.
         String revision = base.equals(text) ? Tokens.digest(mask.with(described).hide(text).text()).substring(0, 12)
                 : Tokens.random(12);
-        var next = new Content(base, text, revision, typed, described);
-        if (file.isPresent() && base.equals(text)) {
+        keep(new Content(base, text, revision, typed, described, false));
+    }
+
+    private void keep(Content next) throws IOException {
+        if (file.isPresent() && next.base().equals(next.text())) {
             Files.deleteIfExists(file.get());
         } else if (file.isPresent()) {
             Json.store(file.get(), next);

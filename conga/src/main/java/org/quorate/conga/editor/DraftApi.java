@@ -47,6 +47,13 @@ public final class DraftApi {
         }
     }
 
+    /**
+     * A valid draft with all its secrets, and the active configuration that it was made from.
+     *
+     * @param filter removes the secrets from messages about the change
+     */
+    public record Reviewed(ConfigText base, ConfigText next, UnaryOperator<String> filter) {}
+
     private record Text(String revision, String text) {}
 
     private record Edits(String revision, List<Edit> edits) {}
@@ -138,6 +145,20 @@ public final class DraftApi {
                 return target.current();
             }
             return draft.maskedText().parse().root().isPresent() ? draft.comparableText() : draft.maskedText();
+        }
+    }
+
+    /** The draft of a caller who may apply it. With {@code submits}, it ends once it is the active configuration. */
+    public Reviewed reviewed(Exchange call, String revision, boolean submits) throws IOException {
+        var target = targets.apply(call);
+        var draft = target.draft(call.user());
+        synchronized (draft) {
+            draft.requireRevision(revision);
+            var next = next(target, draft);
+            if (submits) {
+                draft.submit();
+            }
+            return new Reviewed(draft.base(), next, draft.mask().truncator(List.of(draft.base(), next)));
         }
     }
 

@@ -4,7 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.conga.command.CommandOrder;
+import org.quorate.conga.command.DryRuns;
+import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.conga.node.Operation;
@@ -33,12 +37,21 @@ final class ManagementApi implements Closeable {
             }
             return node.tasks().start(new Task.Order(Tokens.random(16), operation, call.user()));
         });
+        var dryRuns = new DryRuns(paths);
+        router.add("POST", DraftApi.CLUSTER + "/service-commands", Permission.SERVICE,
+                call -> node.tasks().start(order(call)));
+        router.add("POST", DraftApi.CLUSTER + "/service-commands/preview", Permission.SERVICE,
+                call -> dryRuns.predict(order(call)).filtered(node.agents().scrubber()));
         router.add("POST", DraftApi.CLUSTER + "/fence-actions", Permission.FENCE, call -> {
             var operation = call.body(Operation.class);
             ApiException.require(operation.action(), Operation.CONFIRM_STOPPED, ONLY_SERVICES);
             operation.requireFailedOnTarget(node.status().read());
             return node.tasks().start(new Task.Order(Tokens.random(16), operation, call.user()));
         });
+    }
+
+    private static CommandOrder order(Exchange call) throws IOException {
+        return new CommandOrder(call.body(QuorateCall.class).within(Permission.SERVICE), call.user());
     }
 
     @Override

@@ -141,6 +141,16 @@ final class Cluster implements Closeable {
                 .map(AgentLink::client).findFirst().orElseGet(this::any);
     }
 
+    /** The agents that can act for the cluster as well as the best informed one, which is the first. */
+    List<RicciClient> peersOtherThan(String node) {
+        var known = state().status();
+        return Stream.concat(Stream.of(otherThan(node)), reports().entrySet().stream()
+                .filter(one -> !one.getKey().equals(node) && one.getValue().trouble().isEmpty()
+                        && one.getValue().status().quorum().equals(known.quorum())
+                        && one.getValue().status().servicesKnown() == known.servicesKnown())
+                .map(one -> on(one.getKey()))).distinct().toList();
+    }
+
     RicciClient otherThan(String node) {
         return best(node).map(AgentLink::client)
                 .orElseThrow(() -> ApiException.conflict("no other node is connected; connect one under Nodes"));

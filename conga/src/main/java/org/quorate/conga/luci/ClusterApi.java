@@ -28,6 +28,7 @@ final class ClusterApi {
         new QuorumApi(router, clusters);
         var drafts = new DraftApi(router, call -> clusters.of(call).target());
         new ClusterPredictions(router, clusters);
+        new CommandApi(router, clusters, drafts);
         new HistoryApi(router, clusters, drafts);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)

@@ -19,6 +19,7 @@ import org.quorate.conga.http.Json;
 import org.quorate.conga.node.Impact;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
+import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Tokens;
 import org.slf4j.LoggerFactory;
 
@@ -129,6 +130,23 @@ final class ClusterTarget implements ConfigTarget {
             cluster.on(node).send("PUT", "config/disk", new ConfigText(update.text()));
         }
         return List.of();
+    }
+
+    /** Keeps the previous file as a backup if a task replaces it. It does not wait. */
+    void backUpAfter(Task update, ConfigText previous) {
+        Thread.startVirtualThread(() -> {
+            try {
+                var task = update;
+                while (task.running()) {
+                    task = cluster.task(task.id());
+                }
+                if (current().version() != previous.version()) {
+                    cluster.reachable().forEach(node -> backUp(node, previous));
+                }
+            } catch (IOException | ApiException failed) {
+                LoggerFactory.getLogger(Luci.class).warn("no backup of cluster.conf: {}", failed.getMessage());
+            }
+        });
     }
 
     /** For those who are used to cluster.conf.bak.1. ccsd has the history, so nobody waits for this. */

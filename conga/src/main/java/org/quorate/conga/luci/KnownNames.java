@@ -1,9 +1,12 @@
 package org.quorate.conga.luci;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.conga.command.QuorateCall;
+import org.quorate.conga.config.Elements;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Operation;
 import org.quorate.health.ClusterStatus;
@@ -22,6 +25,20 @@ record KnownNames(Cluster cluster) {
             requireNode(operation.target());
         } else if (!operation.action().matches("lock|unlock")) {
             requireNode(operation.subject());
+        }
+    }
+
+    void require(QuorateCall call) throws IOException {
+        requireNode(call.node());
+        // A service that was removed and still runs is known only as the subject of a problem.
+        if (cluster.state().problems().stream().noneMatch(one -> one.subject().equals(call.service()))) {
+            requireService(call.service());
+        }
+        String resource = call.resource();
+        if (!resource.isEmpty() && cluster.target().hide(cluster.target().current()).root().children("rm")
+                .flatMap(Elements::descendants).noneMatch(element -> element.attributes().stream().anyMatch(
+                        one -> List.of(one.value(), element.name() + ":" + one.value()).contains(resource)))) {
+            throw ApiException.notFound("resource " + resource + " in cluster " + cluster.name());
         }
     }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.conga.command.QuorateCall;
+import org.quorate.conga.command.Verb;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.system.Paths;
@@ -44,6 +46,12 @@ public record Operation(String action, String subject, String target) {
     /** An action on the agent's own node. */
     public static Operation of(String action) {
         return new Operation(action, "", "");
+    }
+
+    /** The operation under which the task of a call is listed, also by an older luci. */
+    static Operation of(QuorateCall call) {
+        return new Operation(call.verb() == Verb.STOP ? "leave" : "quorate",
+                call.service().isEmpty() ? call.node() : call.service(), "");
     }
 
     /** The operation in words, for logs. */

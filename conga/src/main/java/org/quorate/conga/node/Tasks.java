@@ -1,6 +1,5 @@
 package org.quorate.conga.node;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +8,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.conga.command.CommandFiles;
+import org.quorate.conga.command.CommandOrder;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
@@ -22,6 +22,7 @@ import org.quorate.conga.security.FileTail;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs operations as processes that outlive ricci. Each writes its output and exit status to files, where a restarted
@@ -64,19 +65,28 @@ public final class Tasks {
 
     /** Starts a task, or returns the one with this id. It waits briefly for tasks that are in its way. */
     public Task start(Task.Order order) throws IOException, InterruptedException {
+        return start(order, Optional.empty());
+    }
+
+    /** The same for a call of {@code quorate}. */
+    public Task start(CommandOrder order) throws IOException, InterruptedException {
+        return start(new Task.Order(order.id(), Operation.of(order.call()), order.by()), Optional.of(order));
+    }
+
+    private Task start(Task.Order order, Optional<CommandOrder> called) throws IOException, InterruptedException {
         var end = Clock.MONOTONIC.now().plus(PATIENCE);
         for (long seen = changes.count(); mustWait(order) && Clock.MONOTONIC.now().isBefore(end);
                 seen = changes.count()) {
             changes.await(seen, Duration.ofMillis(250));
         }
-        return startNow(order);
+        return startNow(order, called);
     }
 
     private synchronized boolean mustWait(Task.Order order) throws IOException {
         return !tasks.containsKey(order.id()) && !obstacles(order.operation()).isEmpty();
     }
 
-    private synchronized Task startNow(Task.Order order) throws IOException {
+    private synchronized Task startNow(Task.Order order, Optional<CommandOrder> called) throws IOException {
         if (tasks.containsKey(order.id())) {
             return find(order.id());
         }
@@ -84,15 +94,14 @@ public final class Tasks {
             throw ApiException.conflict("ricci installs no packages here; add -I to RICCI_OPTS and restart it");
         }
         var command = new ArrayList<>(List.of("sh", "-c", WRAPPER, file(order.id(), "exit").toString()));
-        command.addAll(order.operation().command(paths));
+        command.addAll(called.map(one -> one.call().arguments("--json"))
+                .orElseGet(() -> order.operation().command(paths)));
         makeRoom(order.operation());
-        var task = new Task(order.id(), order.operation(), order.by(), System.currentTimeMillis(), "running", "");
+        var task = new Task(order.id(), order.operation(), order.by(), System.currentTimeMillis(), "running", "",
+                called.map(one -> one.call().command()).orElse(List.of()), "", List.of());
         store(new Stored(task, 0));
-        var builder = new ProcessBuilder(command).directory(new File("/")).redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true).redirectOutput(file(order.id(), "out").toFile());
-        builder.environment().remove("NOTIFY_SOCKET");
-        builder.environment().compute("PATH", (_, path) -> paths.at("usr/local/sbin") + ":" + paths.at("usr/sbin")
-                + ":" + Objects.requireNonNullElse(path, "/usr/bin:/bin") + ":/sbin");
+        var files = filesOf(order.id());
+        var builder = called.isPresent() ? files.process(paths, command, called.get()) : files.process(paths, command);
         var process = ChildProcess.start(builder).process();
         children.add(task.id());
         process.onExit().thenRun(() -> {
@@ -119,7 +128,8 @@ public final class Tasks {
         }
         for (var old : all().reversed().stream().filter(task -> !task.running()).skip(KEPT).toList()) {
             tasks.remove(old.id());
-            for (String suffix : List.of("out", "exit", "json")) {
+            filesOf(old.id()).delete();
+            for (String suffix : List.of("exit", "json")) {
                 Files.deleteIfExists(file(old.id(), suffix));
             }
         }
@@ -153,14 +163,32 @@ public final class Tasks {
             return task;
         }
         var exit = FileTail.lines(file(id, "exit"), 16);
-        String output = String.join("\n", FileTail.lines(file(id, "out"), 4096))
+        String output = filesOf(id).output()
                 + (exit.isEmpty() ? "\ninterrupted; check the state before you repeat it" : "");
         // Without the agents' metadata: the status must not wait for an agent, and fence_node has used it already.
         var scrubber = new SecretMask().scrubber(new NodeConfiguration(paths).storedText());
-        var ended = new Task(id, task.operation(), task.by(), task.atMs(),
-                exit.equals(List.of("0")) ? "succeeded" : "failed", scrubber.apply(output.strip()));
-        tasks.put(id, new Stored(ended, 0));
-        return ended;
+        boolean success = exit.equals(List.of("0"));
+        if (task.command().isEmpty()) {
+            tasks.put(id, new Stored(task.ended(success, scrubber.apply(output.strip()), "", List.of()), 0));
+        } else {
+            var report = filesOf(id).report(output.strip()).filtered(scrubber);
+            keepOnly(task.ended(success, report.message(), report.result(), report.undo()));
+        }
+        return tasks.get(id).task();
+    }
+
+    /** The files of a call may hold passwords, so they go once its result is stored. */
+    private void keepOnly(Task ended) {
+        try {
+            store(new Stored(ended, 0));
+            filesOf(ended.id()).delete();
+        } catch (IOException failed) {
+            LoggerFactory.getLogger(Tasks.class).warn("cannot store task {}: {}", ended.id(), failed.getMessage());
+        }
+    }
+
+    private CommandFiles filesOf(String id) {
+        return new CommandFiles(folder.resolve(id));
     }
 
     /** Whether the process of an earlier ricci still runs. Its pid alone may belong to another one by now. */

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.conga.audit.AuditLog;
+import org.quorate.conga.command.CommandOrder;
+import org.quorate.conga.command.DryRuns;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
@@ -65,12 +67,27 @@ final class AgentApi implements Router.Endpoint {
         });
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());
+        commandRoutes(new DryRuns(node.paths()));
         var predictions = new Predictions(node.paths());
         router.add("GET", V1 + "places", Access.READ, _ -> predictions.places(node.agents()));
         router.add("POST", V1 + "effect", Access.READ, call -> node.configuration()
                 .describe(predictions.preview(call.body(Predictions.Steps.class))).filtered(node.agents().scrubber()));
         // FULL, because a draft is compared with the stored secrets.
         router.add("POST", V1 + "what-if", Access.FULL, call -> predictions.ask(call.document(Question.class)));
+    }
+
+    private void commandRoutes(DryRuns dryRuns) {
+        router.add("POST", V1 + "commands", Access.FULL, call -> {
+            var order = call.document(CommandOrder.class);
+            call.describe(order.call().line() + " for " + order.by() + ", task " + order.id());
+            return node.tasks().start(order);
+        });
+        // FULL, because a prediction runs agents, and those of a draft can be any program.
+        router.add("POST", V1 + "commands/preview", Access.FULL, call -> {
+            var order = call.document(CommandOrder.class);
+            call.describe(order.call().line() + " for " + order.by());
+            return dryRuns.predict(order).filtered(node.agents().scrubber());
+        });
     }
 
     private void configurationRoutes(NodeConfiguration config) {

@@ -11,6 +11,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.http.ApiException;
 
 class EditTest {
+    @Test
+    void nodesComeAndGoWithTheirVotes() {
+        var text = new ConfigText("<cluster name='c' config_version='1'><cman expected_votes='9'/></cluster>");
+        for (String node : List.of("a", "b", "c")) {
+            text = new Edit("add-node", List.of(), node, Map.of(), List.of()).applyTo(text);
+        }
+        assertThat(text.text()).doesNotContain("two_node", "expected_votes");
+
+        text = new Edit("remove-node", List.of(), "a", Map.of(), List.of()).applyTo(text);
+        assertThat(text.nodes()).map(node -> node.attribute("nodeid", "")).containsExactly("2", "3");
+        assertThat(text.text()).contains("two_node=\"1\" expected_votes=\"1\"");
+    }
+
     private static final ConfigText TEXT = new ConfigText("<c><a  x='1'/><!-- k --><b><i/></b></c>");
 
     @ParameterizedTest

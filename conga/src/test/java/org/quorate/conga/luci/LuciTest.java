@@ -72,6 +72,11 @@ class LuciTest {
             SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-actions
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-actions, POST ~/cluster-actions, GET ~/nodes/{node}/log
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/stop
+            SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-commands
+            SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-commands/preview
+            OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-commands, POST ~/node-commands/preview
+            FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-commands, POST ~/fence-commands/preview
+            CONFIGURATOR CLUSTER_ADMIN: POST ~/config-commands, POST ~/config-commands/preview
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test
             FENCE_OPERATOR CLUSTER_ADMIN: GET ~/quorum-override, POST ~/quorum-override
             CLUSTER_ADMIN: POST ~/agents/probe, POST ~/agents/enrol, PUT ~/nodes/{node}/agent, DELETE ~

@@ -17,8 +17,9 @@ public final class Login {
 
     /** The login's name; its number where that has none; empty where nothing is known. */
     public static String ofCaller() {
-        return of(Path.of("/proc/self/loginuid"), Path.of("/etc/passwd"),
-                Optional.ofNullable(System.getenv("SUDO_USER")));
+        // ricci names the console's user.
+        return Optional.ofNullable(System.getenv("QUORATE_USER")).orElseGet(() -> of(Path.of("/proc/self/loginuid"),
+                Path.of("/etc/passwd"), Optional.ofNullable(System.getenv("SUDO_USER"))));
     }
 
     static String of(Path loginUid, Path passwd, Optional<String> sudoUser) {

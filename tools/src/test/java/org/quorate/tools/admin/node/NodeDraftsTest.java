@@ -43,6 +43,7 @@ class NodeDraftsTest {
         3       | <quorumd arbiter='x'/>                          | remove | false    | 2
         2       | <quorumd arbiter='x'/>                          | remove | false    | 1
         2       | <cman two_node='1' expected_votes='1'/>         | remove | false    | 1
+        3       | <fence_daemon watchdog='/dev/watchdog'/>        | remove | false    | 2
         4       | <cman expected_votes='4'/>                      | remove | false    | 3
         2       | <cman two_node='1' expected_votes='1'/>         | add    | false    | 3
         1       | ""                                              | add    | true     | 1

@@ -1,0 +1,71 @@
+package org.quorate.conga.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.security.Permission;
+
+/**
+ * A call of {@code quorate} that has the form of a {@link Verb}.
+ *
+ * @param command the words after {@code quorate}
+ */
+public record QuorateCall(List<String> command, boolean force, boolean undoOnFailure) {
+    public QuorateCall {
+        command = List.copyOf(command);
+        Verb.of(command);
+    }
+
+    /** The call that applies the file on its standard input, unless another version is active by then. */
+    public static QuorateCall apply(int base, String comment, boolean force, boolean undoOnFailure) {
+        ApiException.require(comment, "\\P{Cntrl}{0,300}", "the comment must be one short line");
+        return new QuorateCall(List.of("config", "apply", "-", "--if-version", Integer.toString(base),
+                "--comment=" + (comment.isBlank() ? "update" : comment)), force, undoOnFailure);
+    }
+
+    /** Returns this call if the permission covers it. */
+    public QuorateCall within(Permission permission) {
+        if (verb().permission() != permission) {
+            throw ApiException.invalid("this route takes only: " + Verb.usages(permission));
+        }
+        return this;
+    }
+
+    public Verb verb() {
+        return Verb.of(command);
+    }
+
+    /** The service as {@code TYPE:NAME}. Like the node and the resource, it is empty if the call names none. */
+    public String service() {
+        String given = verb().argument(command, "SERVICE");
+        return given.isEmpty() ? "" : ServiceName.parse(given).text();
+    }
+
+    public String node() {
+        return verb().argument(command, "NODE");
+    }
+
+    public String resource() {
+        return verb().argument(command, "RESOURCE");
+    }
+
+    /** The program and its arguments, with these further options. */
+    public List<String> arguments(String... options) {
+        var all = new ArrayList<>(List.of("quorate"));
+        all.addAll(command);
+        if (force) {
+            all.add("--force");
+        }
+        if (undoOnFailure) {
+            all.add("--undo-on-failure");
+        }
+        all.addAll(List.of(options));
+        return all;
+    }
+
+    /** For the audit log. */
+    public String line() {
+        return String.join(" ", arguments());
+    }
+}

@@ -1,0 +1,115 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.quorate.conga.client.RicciClient;
+import org.quorate.conga.command.CommandOrder;
+import org.quorate.conga.command.CommandReport;
+import org.quorate.conga.command.QuorateCall;
+import org.quorate.conga.command.Verb;
+import org.quorate.conga.editor.DraftApi;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Task;
+import org.quorate.conga.security.Permission;
+
+/** The routes that have a node run or predict a command of {@code quorate}. */
+final class CommandApi {
+    private static final String RUN = "commands";
+    private static final String PREVIEW = "commands/preview";
+
+    private final Clusters clusters;
+    private final DraftApi drafts;
+
+    private record Update(String revision, String comment, boolean force, boolean undoOnFailure) {}
+
+    CommandApi(Router<Permission> router, Clusters clusters, DraftApi drafts) {
+        this.clusters = clusters;
+        this.drafts = drafts;
+        for (var permission : List.of(Permission.SERVICE, Permission.NODE, Permission.FENCE)) {
+            String group = DraftApi.CLUSTER + "/" + permission.name().toLowerCase(Locale.ROOT) + "-";
+            router.add("POST", group + RUN, permission, call -> start(call, order(call, permission)))
+                    .summary("Run quorate: " + Verb.usages(permission)).takes(QuorateCall.class).returns(Task.class);
+            router.add("POST", group + PREVIEW, permission, call -> preview(call, order(call, permission)))
+                    .summary("Run such a command with --dry-run").takes(QuorateCall.class)
+                    .returns(CommandReport.class);
+        }
+        router.add("POST", DraftApi.CLUSTER + "/config-" + RUN, Permission.APPLY, this::apply)
+                .summary("Run quorate config apply with your draft").takes(Update.class).returns(Task.class);
+        // The nodes run the draft's agents to test it, which is as powerful as applying it.
+        router.add("POST", DraftApi.CLUSTER + "/config-" + PREVIEW, Permission.APPLY, this::previewDraft)
+                .summary("Run quorate config apply --dry-run with your draft").takes(Update.class)
+                .returns(CommandReport.class);
+    }
+
+    private CommandOrder order(Exchange call, Permission permission) throws IOException {
+        var wanted = call.body(QuorateCall.class);
+        call.describe(wanted.line());
+        new KnownNames(clusters.of(call)).require(wanted.within(permission));
+        return new CommandOrder(wanted, call.user());
+    }
+
+    private CommandOrder order(Exchange call, Update update, DraftApi.Reviewed draft) {
+        var wanted = QuorateCall.apply(draft.base().version(), update.comment(), update.force(),
+                update.undoOnFailure());
+        call.describe(wanted.line());
+        if (!clusters.of(call).state().status().member()) {
+            throw new ApiException(409, ClassicAction.NO_COMMAND, "the cluster is stopped; use draft/apply");
+        }
+        return new CommandOrder(wanted, call.user(), draft.next());
+    }
+
+    private Task apply(Exchange call) throws IOException {
+        var update = call.body(Update.class);
+        var draft = drafts.reviewed(call, update.revision(), true);
+        var task = start(call, order(call, update, draft));
+        clusters.of(call).target().backUpAfter(task, draft.base());
+        return task;
+    }
+
+    private CommandReport previewDraft(Exchange call) throws IOException {
+        var update = call.body(Update.class);
+        var draft = drafts.reviewed(call, update.revision(), false);
+        return preview(call, order(call, update, draft)).filtered(draft.filter());
+    }
+
+    private Task start(Exchange call, CommandOrder order) throws IOException {
+        var cluster = clusters.of(call);
+        var agents = agentsFor(cluster, order.call());
+        var started = send(agents, RUN, order, Task.class);
+        var task = started.isPresent() ? started.get() : agents.getFirst()
+                .start(new ClassicAction(order.call(), cluster.state().status()).forced(), order.by());
+        call.describe(order.call().line() + ", task " + task.id());
+        return task;
+    }
+
+    private CommandReport preview(Exchange call, CommandOrder order) throws IOException {
+        var cluster = clusters.of(call);
+        return send(agentsFor(cluster, order.call()), PREVIEW, order, CommandReport.class)
+                .orElseGet(() -> new ClassicAction(order.call(), cluster.state().status()).preview());
+    }
+
+    /** A node stops itself, which needs no ssh. */
+    private static List<RicciClient> agentsFor(Cluster cluster, QuorateCall wanted) {
+        return wanted.verb() == Verb.STOP ? List.of(cluster.on(wanted.node()))
+                : cluster.peersOtherThan(wanted.verb() == Verb.NODE_FENCE ? wanted.node() : "");
+    }
+
+    /** Asks the first agent that has the route. After any other failure the command may run, so no other is asked. */
+    private static <T> Optional<T> send(List<RicciClient> agents, String path, CommandOrder order, Class<T> type)
+            throws IOException {
+        for (var agent : agents) {
+            try {
+                return Optional.of(agent.send("POST", path, order, type));
+            } catch (ApiException refused) {
+                if (refused.status() != 404) {
+                    throw refused;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,137 @@
+package org.quorate.conga.luci;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.conga.command.QuorateCall;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.TrustedProxies;
+import org.quorate.conga.node.NodeStatus;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.Evidence;
+
+/** luci and ricci, with a script in the place of quorate that reports how it was called. */
+class CommandApiTest {
+    private static final String CLUSTER = "/clusters/alpha/";
+
+    @TempDir
+    static Path folder;
+    private static TestConsole console;
+
+    @BeforeAll
+    static void start() throws Exception {
+        console = new TestConsole(folder, """
+                <cluster name="alpha" config_version="7">
+                  <clusternodes><clusternode name="n1" nodeid="1"/></clusternodes>
+                  <fencedevices><fencedevice name="pdu" agent="fence_none" passwd="s3cret"/></fencedevices>
+                  <rm><service name="web"><script name="my $job" file="/bin/true"/></service></rm>
+                </cluster>""", TrustedProxies.NONE);
+        console.install("usr/sbin/quorate", """
+                echo progress >&2
+                IFS=,
+                [ "$1" = pause ] || echo '{"result": "undone", "undo": ["a"], "message": "'"$QUORATE_USER $* s3cret"'"}'
+                exit 1""");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        console.close();
+    }
+
+    private static QuorateCall call(String words, boolean force) {
+        return new QuorateCall(List.of(words.split(",")), force, false);
+    }
+
+    private static JsonNode finished(String route, QuorateCall call) throws Exception {
+        var task = console.admin.call("POST", CLUSTER + route, call).ok();
+        while (task.get("state").asText().equals("running")) {
+            task = console.admin.get(CLUSTER + "tasks/" + task.get("id").asText()).ok();
+        }
+        return task;
+    }
+
+    @Test
+    void runsPredictsAndAuditsACommandWithoutShowingSecrets() throws Exception {
+        var call = call("service,restart,web,script:my $job", true);
+        String called = "ann service,restart,web,script:my $job,--force,--json";
+
+        assertThat(console.admin.call("POST", CLUSTER + "service-commands/preview", call).ok().get("message").asText())
+                .isEqualTo(called + ",--dry-run (hidden)");
+        var task = finished("service-commands", call);
+        assertThat(Stream.of("/state", "/result", "/undo/0", "/output").map(field -> task.at(field).asText()))
+                .containsExactly("failed", "undone", "a", called + " (hidden)");
+        assertThat(console.admin.get("/audit").ok().at("/entries/0").toString())
+                .contains("quorate service restart web script:my $job --force, task");
+        assertThat(console.node.at("var/lib/ricci/tasks")).isDirectoryNotContaining("glob:**.{in,report,out}");
+    }
+
+    @Test
+    void aCommandThatDiesLeavesItsOutput() throws Exception {
+        assertThat(finished("node-commands", call("pause", false)).get("output").asText()).isEqualTo("progress");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        service | service,ban,web,n1,--for,2h               | 200
+        service | service,clear,web,--keep-bans             | 200
+        node    | stop,n1                                   | 200
+        service | service,ban,web                           | 400
+        service | service,remove,web                        | 400
+        service | service,start,web,--help                  | 400
+        service | node,drain,n1                             | 400
+        service | config,apply,-,--if-version,7,--comment=a | 400
+        node    | resume,n1,--off                           | 400
+        node    | node,fence,n1                             | 400
+        node    | stop,--all                                | 400
+        service | service,stop,wbe                          | 404
+        service | service,move,web,n9                       | 404
+        service | service,pause,web,s3cret                  | 404
+        """)
+    void aRouteTakesOnlyItsOwnCommandsWithKnownNames(String group, String words, int status) throws Exception {
+        assertThat(console.admin.call("POST", CLUSTER + group + "-commands/preview",
+                Map.of("command", words.split(","))).status()).isEqualTo(status);
+    }
+
+    @Test
+    void aDraftOfAStoppedClusterIsLeftToTheOtherRoute() throws Exception {
+        var revision = console.admin.get(CLUSTER + "draft").ok().get("revision");
+
+        assertThat(console.admin.call("POST", CLUSTER + "config-commands", Map.of("revision", revision)).code())
+                .isEqualTo("no-command");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        service,stop,web     | disable service:web
+        service,move,vm:a,n1 | migrate vm:a n1
+        node,drain,n1        | maintenance-on n1
+        service,restart,web  | restart service:web
+        service,restart,db   |
+        service,pause,web,ip |
+        service,ban,web,n1   |
+        node,fence,n1        |
+        """)
+    void anOlderRicciGetsOnlyActionsOfTheSameMeaningAndOnlyByForce(String words, String action) {
+        var status = new NodeStatus("alpha", "n2", 1, new ClusterStatus.Quorum(1, false, 1, 2, 3, 0), List.of(), true,
+                false, List.of(), List.of(), List.of(new ClusterStatus.Instance("service:db", "n1", "primary", "", "")),
+                Evidence.NONE);
+
+        assertThatThrownBy(new ClassicAction(call(words, action == null), status)::forced)
+                .isInstanceOf(ApiException.class);
+        if (action != null) {
+            assertThat(new ClassicAction(call(words, true), status).forced().line()).isEqualTo(action);
+        }
+    }
+}

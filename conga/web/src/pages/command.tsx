@@ -1,0 +1,208 @@
+// Commands of `quorate`. A node predicts each one and decides whether it needs force; the page only shows that.
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type CommandReport } from '../api-types';
+import { t, translateMessage } from '../i18n';
+import { lineOf } from '../model/commands';
+import { shortName } from '../model/tree';
+import { api, inCluster } from '../state/api';
+import { live, serviceStatus } from '../state/live';
+import { succeeded } from '../state/tasks';
+import { usePlaces } from '../state/what-if';
+import { type Attributes, type Task } from '../types';
+import { ask, Check, Choice, Dialog } from '../ui/dialog';
+import { Button, Note, State, usePaging, useResult, Waiting } from '../ui/parts';
+import { few } from './what-if';
+
+/** The label and the purpose of each sub-command. */
+const texts = (): Record<string, string[]> => ({
+  'service start': [t('Start'), t('It starts, and is recovered if it fails.')],
+  'service stop': [t('Stop'), t('It is down until you start it.')],
+  'service move': [t('Move')],
+  'service restart': [t('Restart')],
+  'service ban': [t('Ban'), t('It is kept off that node.')],
+  'service clear': [t('Clear'), t('Its failures are forgotten.')],
+  'service pause': [t('Pause'), t('It is not checked or recovered until you resume it.')],
+  'service resume': [t('Resume'), t('It is checked and recovered again.')],
+  'node drain': [t('Drain'), t('Its services move away. It keeps its vote.')],
+  'node resume': [t('End drain'), t('It takes services again.')],
+  'node fence': [t('Fence'), t('It is cut off at once, without a shutdown.')],
+  pause: [t('Pause'), t('The services keep running, but are not checked and do not fail over.')],
+  resume: [t('Resume'), t('The services are checked and recovered again.')],
+  stop: [t('Leave')],
+  'config apply': [t('Apply')],
+});
+
+function describe(words: string[]) {
+  const length = words[0] in texts() ? 1 : 2;
+  const verb = words.slice(0, length).join(' ');
+  const [label, purpose] = texts()[verb] ?? [];
+  const group = words[0] === 'service' ? 'service' : verb === 'node fence' ? 'fence' : 'node';
+  return { label, purpose, group, subject: words[0] === 'config' ? 'cluster.conf' : (words[length] ?? '') };
+}
+
+export const describeCommand = (words: string[]) => `${describe(words).label ?? words[0]} ${describe(words).subject}`;
+
+const send = <T,>(route: string, command: string[], force = false) =>
+  api<T>('POST', inCluster(`/${describe(command).group}-${route}`), { command, force });
+
+export interface Order {
+  /** They run in turn, and end at the first failure. */
+  commands: string[][];
+  label?: string;
+  purpose?: string;
+  /** The user's choices, whose words are added to the command. The first option is the default. */
+  choices?: { label: string; options: { text: string; words: string[] }[] }[];
+  /** Asks for another node that can take this service, and offers this one first. */
+  placed?: { service: string; first?: string };
+}
+
+/** A prediction. If it needs force, its form cannot be sent until the user has accepted that. */
+export function Report({ of: { result, message, notes, services, needsForce } }: { of: CommandReport }) {
+  const [lines, more] = usePaging([...notes, ...services.flatMap((one) => one.lines)], 12);
+  const named = (some: typeof services) => few(some.map((one) => shortName(one.name)));
+  const stranded = named(services.filter((one) => one.stranded));
+  const interrupted = named(services.filter((one) => one.interrupted && !one.stranded));
+  const reasons = result === 'failed' ? [message] : needsForce;
+  return (
+    <>
+      <div class="loss" aria-live="polite">
+        {stranded && <State tone="error" word={t('Goes down: {0}.', stranded)} />}{' '}
+        {interrupted && <State tone="warn" word={t('Is interrupted: {0}.', interrupted)} />}
+        {!interrupted && !reasons.length && <State tone="ok" word={t('No running service is interrupted.')} />}
+      </div>
+      {lines.length > 0 && (
+        <pre>
+          <code>{lines.map((line) => translateMessage(line)).join('\n')}</code>
+        </pre>
+      )}
+      {more}
+      {reasons.length > 0 && (
+        <Note tone="error">
+          <pre>
+            <code>{reasons.join('\n')}</code>
+          </pre>
+        </Note>
+      )}
+      {needsForce.length > 0 && (
+        <Check
+          key={needsForce.join()}
+          name="force"
+          label={stranded ? t('I accept that these services go down: {0}', stranded) : t('I accept these risks')}
+          required
+        />
+      )}
+    </>
+  );
+}
+
+/** The fields of an order's choices, and the words that they add. */
+function useChoices({ choices = [], placed }: Order) {
+  const [picked, setPicked] = useState(choices.map(() => 0));
+  const [node, setNode] = useState(placed?.first ?? '');
+  const own = usePlaces(!!placed).places?.get(placed?.service ?? '');
+  const takers = own?.nodes.filter((name) => name !== serviceStatus(own.service)?.owner) ?? [];
+  const fields = (
+    <>
+      {placed && (
+        <Choice
+          name="target"
+          label={t('Node')}
+          initial={node}
+          onChange={setNode}
+          options={[...new Set(['', ...takers, node])].map((name) => [name, name || t('the best one')])}
+        />
+      )}
+      {own &&
+        serviceStatus(own.service)?.owner &&
+        Object.entries(own.barred).map(([name, why]) => (
+          <p class="help">
+            {name} {t('cannot take it')}: <code>{why}</code>
+          </p>
+        ))}
+      {choices.map(({ label, options }, at) => (
+        <Choice
+          name=""
+          label={label}
+          options={options.map((one) => one.text)}
+          onChange={(text) =>
+            setPicked(
+              picked.with(
+                at,
+                options.findIndex((one) => one.text === text),
+              ),
+            )
+          }
+        />
+      ))}
+    </>
+  );
+  return { fields, words: [...(node ? [node] : []), ...choices.flatMap((one, at) => one.options[picked[at]].words)] };
+}
+
+/** A later command can only be predicted in its turn. If it then needs force, the dialog stays open and asks. */
+function CommandDialog(order: Order) {
+  const { fields, words } = useChoices(order);
+  const [done, setDone] = useState(0);
+  const commands = order.commands.slice(done).map((one) => [...one, ...words]);
+  const line = commands.map(lineOf).join(' && ');
+  const { result, reload } = useResult(
+    async () => ({ line, report: await send<CommandReport>('commands/preview', commands[0]) }),
+    line,
+  );
+  const report = result instanceof Error || result?.data.line !== line ? undefined : result.data.report;
+  const cancelled = useRef(false);
+  useLayoutEffect(() => () => void (cancelled.current = true), []);
+  async function run({ force }: Attributes) {
+    for (const [at, command] of commands.entries()) {
+      if (cancelled.current) return;
+      try {
+        const task = await send<Task>('commands', command, !!force && at === 0);
+        if (order.commands.length > 1) await succeeded(task);
+      } catch (failure) {
+        setDone(done + at);
+        reload();
+        throw failure;
+      }
+    }
+  }
+  const { label, purpose, group, subject } = { ...describe(commands.at(-1)!), ...order };
+  const subjects = [...new Set(commands.map((one) => describe(one).subject))].join(', ');
+  return (
+    <Dialog
+      title={subjects ? `${label}: ${subjects}` : label}
+      verb={report && report.result !== 'failed' ? label : undefined}
+      onSubmit={run}
+      danger={group === 'fence' || report?.result === 'refused' || commands[0].includes('stop')}
+      typed={group === 'fence' ? subject : undefined}
+    >
+      {purpose && <p>{purpose}</p>}
+      {fields}
+      {commands.length > 1 && (
+        <p>{t('This is the effect of the first step. Each further one is checked in its turn.')}</p>
+      )}
+      {result instanceof Error ? (
+        <Note tone="error">{result.message}</Note>
+      ) : report ? (
+        <Report of={report} />
+      ) : (
+        <Waiting />
+      )}
+      <p class="muted">
+        {t('In a shell:')} <code>{line}</code>
+      </p>
+    </Dialog>
+  );
+}
+
+export const askToRun = (order: Order) => ask(<CommandDialog {...order} />);
+
+/** There is no button for a command that the page does not know. Without quorum, a node can only leave. */
+export function CommandButton(order: Order) {
+  const last = order.commands.at(-1) ?? [];
+  const { label, group } = describe(last);
+  return label && (live.value?.status.quorum.quorate || last[0] === 'stop') ? (
+    <Button needs={group.toUpperCase()} kind={group === 'fence' ? 'danger' : undefined} onClick={() => askToRun(order)}>
+      {order.label ?? label}…
+    </Button>
+  ) : null;
+}
