@@ -42,7 +42,7 @@ final class NodeFiles {
         return node.root().flatMap(root -> read(root.resolve(file))).orElse("");
     }
 
-    private static Optional<NodeProcess> process(Blade node, String pidFile) {
+    static Optional<NodeProcess> process(Blade node, String pidFile) {
         return node.root().flatMap(root -> read(root.resolve(pidFile)).map(String::strip).filter(pid -> !pid.isEmpty())
                 .map(pid -> new NodeProcess(root.resolve("proc").resolve(pid)))).filter(NodeProcess::lives);
     }

@@ -1,0 +1,244 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.Awaitility;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.LoopDevice;
+import org.quorate.systemtest.kit.OwnerWatch;
+
+/**
+ * Random commands with typing mistakes, stale files, interruptions, forgotten pauses and work by hand. The
+ * administrator never starts a second copy, so any second owner is the cluster's.
+ */
+final class CarelessAdministrator {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> ORDERS = List.of("service move SERVICE", "service move SERVICE NODE",
+            "service start SERVICE", "service start SERVICE NODE", "service stop SERVICE", "service restart SERVICE",
+            "service ban SERVICE NODE", "service clear SERVICE", "service pause SERVICE", "service resume SERVICE",
+            "node drain NODE", "node resume NODE", "pause NODE", "resume");
+    private static final List<String> EDITS = List.of("service set SERVICE recovery=relocate",
+            "service set files apart=web", "service set files apart=", "service prefer SERVICE NODE",
+            "service set SERVICE importance=5");
+    private static final List<String> MISTAKES = List.of("service set SERVICE recovry=relocate",
+            "service set SERVICE recovery=relocat", "service add SERVICE script name=x file=/etc/wbe",
+            "service set files data device=/dev/lop9", "service add web ip address=192.186.110.7",
+            "service set SERVICE with=fiels", "service move SERVICE nod2", "service stop wbe");
+    /** Longer than the interval of the services' checks. */
+    private static final Duration CALM = Duration.ofSeconds(6);
+
+    private final Cluster cluster;
+    private final Workloads workloads;
+    private final Random chance;
+    private final Optional<ConsoleApi> api;
+    /** The services that have been worked on by hand since the last tidying, and their followers. */
+    private final Set<String> byHand = new TreeSet<>();
+    private int commands;
+
+    private CarelessAdministrator(Cluster cluster, Workloads workloads, long seed, boolean usesApi) {
+        this.cluster = cluster;
+        this.workloads = workloads;
+        chance = new Random(seed);
+        api = Optional.of(new ConsoleApi(first())).filter(_ -> usesApi);
+    }
+
+    /** Gives at least so many commands to a cluster of three, and ends with a power cut. */
+    static void storm(Cluster cluster, Path folder, long seed, int count, boolean usesApi) throws Exception {
+        System.out.println("-Dquorate.seed=" + seed + " -Dquorate.commands=" + count);
+        try (var disk = LoopDevice.create(folder.resolve("disk"))) {
+            var workloads = new Workloads(cluster.nodes(), disk.path());
+            workloads.install();
+            try (var watch = new OwnerWatch(Duration.ofMillis(100), workloads::twice)) {
+                new CarelessAdministrator(cluster, workloads, seed, usesApi).work(count);
+                assertThat(watch.twice()).isEmpty();
+            }
+        }
+    }
+
+    private void work(int count) throws IOException {
+        Upkeep.sh(first(), "cat > /etc/storm <<'END'\n" + Layout.THREE.configuration()
+                .replace("</rm>", workloads.definitions() + "</rm>") + "END\nsync /etc/storm");
+        assertThat(type("config apply /etc/storm")).isEqualTo("done");
+        for (int step = 1; commands < count; step++) {
+            switch (chance.nextInt(16)) {
+                case 0, 1 -> mistype();
+                case 2, 3 -> type(filled(oneOf(EDITS)));
+                case 4 -> applyStaleCopy();
+                case 5 -> interrupt(filled(oneOf(chance.nextBoolean() ? ORDERS : EDITS)));
+                case 6 -> workByHand(oneOf(Workloads.SERVICES));
+                case 7 -> addWhatCannotStart(oneOf(Workloads.SERVICES));
+                default -> order(filled(oneOf(ORDERS)));
+            }
+            if (step % 20 == 0) {
+                tidy();
+            } else if (step % 20 == 5) {
+                cutPowerIfOk();
+            }
+        }
+        tidy();
+        assertThat(cutPowerIfOk()).as("the tidied cluster is OK").isTrue();
+        sh("clusvcadm -d files");
+    }
+
+    private void order(String line) throws IOException {
+        boolean force = line.matches("\\w+ (stop|ban|drain) .*") && chance.nextBoolean();
+        if (chance.nextInt(3) == 0 && api.isPresent()) {
+            judged("API " + line + (force ? ", by force" : ""),
+                    () -> api.get().run(List.of(line.split(" ", -1)), force));
+        } else {
+            type(line + (force ? " --force" : ""));
+        }
+    }
+
+    private void mistype() throws IOException {
+        var before = workloads.now();
+        type(filled(oneOf(MISTAKES)));
+        assertThat(workloads.now()).as("the nodes after a typing mistake").isEqualTo(before);
+    }
+
+    private void applyStaleCopy() throws IOException {
+        sh("quorate config show | sed 's/power_wait=\"0/&0/' > /run/copy");
+        int colleagues = 1000 + commands;
+        if (type("service set shop max_restarts=9 restart_expire_time=" + colleagues).equals("done")) {
+            type("config apply /run/copy");
+            assertThat(file()).as("the later change").contains("restart_expire_time=\"" + colleagues);
+        }
+    }
+
+    private void addWhatCannotStart(String service) throws IOException {
+        if (type("service add " + service + " script name=bad file=/etc/unlicensed --undo-on-failure").equals("done")) {
+            // The service is stopped or paused.
+            type("config rollback --force");
+        }
+    }
+
+    private void interrupt(String line) {
+        commands++;
+        sh("timeout -s INT " + (5 + chance.nextInt(35)) / 10.0 + " quorate " + line);
+        awaitCalm();
+    }
+
+    /** Leaves all of a service, a part of it or nothing on some node, and forgets it there. */
+    private void workByHand(String service) throws IOException {
+        if (!type("service " + (chance.nextBoolean() ? "pause " : "stop --force ") + service).equals("done")) {
+            return;
+        }
+        byHand.addAll(service.equals("files") ? List.of(service) : List.of("web", "cache"));
+        workloads.stop(service);
+        var node = oneOf(cluster.nodes());
+        for (String line : workloads.starts(service)) {
+            if (chance.nextInt(4) > 0) {
+                System.out.println("by hand on node" + node.number() + ": " + line);
+                Upkeep.sh(node, chance.nextInt(4) == 0 ? line.replace("/etc/data", "/etc/restore") : line);
+            }
+        }
+        if (chance.nextBoolean()) {
+            type("service " + oneOf(List.of("resume ", "start ")) + service);
+        }
+    }
+
+    /** Mostly by RHCS's commands, which need no time for predictions. */
+    private void tidy() {
+        byHand.forEach(workloads::stop);
+        sh("""
+                quorate resume --force --no-wait
+                sed 's/<clusternode /&maintenance="0" /' /etc/storm | quorate config apply - --force --no-wait
+                for service in web cache files; do clusvcadm -U $service; clusvcadm -d $service; done
+                for service in web cache files; do quorate service clear $service --force --no-wait; done
+                for service in web cache files; do clusvcadm -e $service; done""");
+        byHand.clear();
+        awaitRunning(Workloads.SERVICES);
+        awaitCalm();
+    }
+
+    private boolean cutPowerIfOk() {
+        if (!sh("quorate check --now -t 20").success()) {
+            return false;
+        }
+        var seen = workloads.now();
+        var victim = oneOf(cluster.nodes());
+        System.out.println("power cut of node" + victim.number());
+        victim.powerOff();
+        awaitRunning(Workloads.SERVICES.stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
+        cluster.awaitHealth();
+        awaitCalm();
+        return true;
+    }
+
+    private void awaitRunning(List<String> services) {
+        cluster.await("an owner for each of " + services,
+                () -> services.stream().allMatch(service -> Workloads.ownerOf(service, workloads.now()).isPresent()));
+    }
+
+    /** Lets the consequences of an unfinished command pass, which would count against the next one. */
+    private void awaitCalm() {
+        sh("clusvcadm --wait --timeout 90");
+        var last = new AtomicReference<>(workloads.now());
+        Awaitility.await("calm").during(CALM).atMost(Cluster.PATIENCE)
+                .until(() -> last.getAndSet(workloads.now()).equals(last.get()));
+    }
+
+    private interface Command {
+        JsonNode run() throws IOException;
+    }
+
+    /** Returns the result that the command reports. */
+    private String type(String line) throws IOException {
+        return judged("quorate " + line, () -> {
+            var output = first().run(Cluster.PATIENCE, "sh", "-c", "quorate " + line + " --json --timeout 60");
+            var report = JSON.readTree(output.out());
+            assertThat(output.err()).doesNotContain("Exception");
+            assertThat(output.success()).as(output.toString())
+                    .isEqualTo(List.of("done", "unchanged").contains(report.path("result").asText()));
+            return report;
+        });
+    }
+
+    private String judged(String title, Command command) throws IOException {
+        var before = workloads.now();
+        String file = file();
+        commands++;
+        var report = command.run();
+        System.out.println(commands + ": " + title + "\n    " + report);
+        new ChangeJudge(before, workloads.now(), file.equals(file())).judge(report, byHand);
+        String result = report.path("result").asText();
+        if (report.path("changed").asBoolean() && !result.equals("done")) {
+            awaitCalm();
+        }
+        return result;
+    }
+
+    private Output sh(String lines) {
+        var output = first().run(Cluster.PATIENCE, "sh", "-c", "exec 2>&1\n" + lines);
+        System.out.println("# " + lines + "\n" + output.out());
+        return output;
+    }
+
+    private String file() {
+        return NodeFiles.text(first(), "etc/cluster/cluster.conf");
+    }
+
+    private Blade first() {
+        return cluster.nodes().getFirst();
+    }
+
+    private String filled(String line) {
+        return line.replace("SERVICE", oneOf(Workloads.SERVICES)).replace("NODE", "node" + (1 + chance.nextInt(3)));
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(chance.nextInt(choices.size()));
+    }
+}
