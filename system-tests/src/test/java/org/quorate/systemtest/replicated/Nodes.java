@@ -56,8 +56,8 @@ final class Nodes implements AutoCloseable {
     /** Waits for the daemons. Tests change the servers' files, so these must not be the machine's own. */
     void awaitBoot() {
         assumeTrue(sh(1, "stat -f -c %T /etc /var | sort -u").equals("overlayfs"), "needs overlays on /etc and /var");
-        await("three members", () -> run(1, "clustat").out().lines().filter(line -> line.contains("rgmanager"))
-                .count() == ALL.size());
+        await("three members", () -> run(1, "clustat -x").out().lines()
+                .filter(line -> line.contains(" rgmanager=\"1\"")).count() == ALL.size());
     }
 
     Site site() {
