@@ -16,7 +16,7 @@ import org.quorate.wire.internal.Exclusion;
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(),
+        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(), breaches(),
                 answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 pastFailures())
                 .flatMap(some -> some);
@@ -41,6 +41,12 @@ record Findings(DaemonAnswers answers, long nowMs) {
     private Stream<HealthProblem> handsOff() {
         return answers.nodes().stream().filter(node -> answers.facts().handsOff().contains(node.id()))
                 .map(node -> ProblemKind.HANDS_OFF.ofNode(node.name()));
+    }
+
+    private Stream<HealthProblem> breaches() {
+        return answers.facts().breaches().stream().flatMap(breach -> answers.nodes().stream()
+                .filter(node -> node.id() == breach.node()).map(node ->
+                        ProblemKind.RULE_BROKEN.ofService(breach.service().text(), node.name()).because(breach.why())));
     }
 
     private Stream<HealthProblem> links() {

@@ -112,6 +112,9 @@ public enum ProblemKind {
             "service restart {0}"),
     SETTINGS_DIFFER(Severity.WARNING, "The instance of {0} on {1} has its own value of {2}",
             "A failover changes what clients get. Make the configuration files the same on all nodes."),
+    RULE_BROKEN(Severity.WARNING, "{0} runs on {1} against a rule",
+            "It has no other node to go to, and may not start there again. Repair the failed check, make room on"
+                    + " another node, or relax the rule."),
     START_FAILED(Severity.WARNING, "The last start of {0} on {1} has failed",
             "That node is tried last. Remove the cause, then move the service there, or run quorate service clear"
                     + " {0}.", "service clear {0} --keep-bans"),

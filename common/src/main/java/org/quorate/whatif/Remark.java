@@ -18,6 +18,7 @@ public enum Remark {
     NOT_STARTED("It does not start."),
     ELECTION("Its agents must elect a primary."),
     SCRIPT("An event script decides."),
+    UNSETTLED("The services are not where the prediction starts from. Try again when the cluster has settled."),
     RACE("It competes with other services, and may stay down."),
 
     NO_METHOD("It has no automatic fence method."),

@@ -237,6 +237,7 @@ class HealthTest {
         n2 sees WHOLE, no root            | critical | stray-copy              | adopts it there
         n2 sees UNKNOWN                   | warning  | probe-failed            | quorate check --now.
         n2 sees START_FAILED              | warning  | start-failed            | quorate service clear web.
+        n2 breaks apart from db, no root  | warning  | rule-broken             | relax the rule.
         paused script:app                 | warning  | resource-paused         | quorate service resume web.
         runs by 1                         | warning  | update-pending          | quorate service resume web.
         runs by 1, frozen, reserved by n1 | warning  | update-pending          | quorate resume n1.

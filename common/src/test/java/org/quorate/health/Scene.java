@@ -136,7 +136,8 @@ final class Scene {
                 after("hands off ").map(Integer::valueOf).toList(),
                 after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders(),
                 after("n2 sees ").map(kind -> new Sighting(WEB, 2, Sighting.Kind.valueOf(kind), "service:web/fs:data",
-                        1, 1, "")).toList());
+                        1, 1, "")).toList(),
+                after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList());
     }
 
     private OrderFacts orders() {

@@ -13,6 +13,7 @@ import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.FaultContext;
 import org.quorate.simulation.fault.Faults;
+import org.quorate.simulation.invariant.OrdersHold;
 
 /** Nodes are put hands-off, and their daemons restart under the services. All other faults and updates go on. */
 final class HandsOffScenario {
@@ -34,11 +35,12 @@ final class HandsOffScenario {
 
     static Simulation of(long seed) {
         var scenario = new HandsOffScenario();
+        var orders = new OrdersHold();
         return Scenario.checked(seed, " --hands-off", conf(seed, 1)).faults(Faults.all())
                 .faults(List.of(new Fault("hands off", Duration.ofSeconds(20), HandsOffScenario::pause),
                         new Fault("power cut in a pause", Duration.ofSeconds(90), HandsOffScenario::loseInPause),
                         new Fault("edit", Duration.ofSeconds(40), scene -> scenario.edit(seed, scene))))
-                .eventually(HandsOffScenario::notRunning);
+                .with(orders::watch).always(orders).eventually(HandsOffScenario::notRunning, orders);
     }
 
     /** Each version gives web the address that mail had. */

@@ -11,6 +11,7 @@ import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.invariant.KeptApart;
+import org.quorate.simulation.invariant.OrdersHold;
 
 /** A replicated database, instances and rules between services, under all faults and with changes of cluster.conf. */
 final class ReplicatedScenario {
@@ -28,7 +29,9 @@ final class ReplicatedScenario {
 
     /** Every other group of four seeds has central processing. In the end the primary's node fails once more. */
     static Simulation of(long seed) {
+        var orders = new OrdersHold();
         return Scenario.checked(seed, " --replicated", conf(seed, 1))
+                .with(orders::watch).always(orders).eventually(orders)
                 .always(new KeptApart("service:front", "service:mail"))
                 .faults(Faults.all()).faults(List.of(Faults.staleReplicas(), edits(seed)))
                 .eventually(new EveryServiceRuns(), ReplicatedScenario::misplaced)

@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,7 +177,9 @@ final class ClusterAtRest {
     }
 
     List<ServiceChange> preview(Optional<ClusterConfig> draft, List<Plan.Step> orders) {
-        return ChangePreview.of(configuration(), snapshot(), draft.map(site::servicesOf), orders, Map.of()).services();
+        var preview = ChangePreview.of(configuration(), snapshot(), draft.map(site::servicesOf), orders, Map.of());
+        assertThat(preview.unknown()).as("why the preview of a cluster at rest is unknown").isEmpty();
+        return preview.services();
     }
 
     /** The problems of {@code quorate check} on the first node, without those of ccsd, which is not simulated here. */

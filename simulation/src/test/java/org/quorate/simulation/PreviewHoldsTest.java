@@ -66,7 +66,8 @@ class PreviewHoldsTest {
 
         String about = orders + " with the preview " + preview.stream().flatMap(one -> one.lines(id -> "node" + id)
                 .stream()).toList();
-        assertThat(stopped).as("interrupted by " + about).isSubsetOf(named(preview, ServiceChange::interrupts));
+        assertThat(stopped).as("interrupted by " + about).isSubsetOf(named(preview,
+                one -> one.interrupts() || one.why().contains("after an earlier start and stop")));
         assertThat(named(preview, one -> one.interrupts() && !one.why().contains("depends on how long")))
                 .as("said to be interrupted by " + about).isSubsetOf(stopped);
         ran.removeAll(running(cluster));

@@ -50,8 +50,11 @@ public final class Readiness {
         // A member that cannot store its record is the cause, and has a problem of its own.
         nodesOf(predictions, one -> !one.votes().quorate() && !one.notes().contains(Remark.CANNOT_RECORD.text()))
                 .ifPresent(nodes -> problems.add(ProblemKind.NO_SPARE_VOTE.ofCluster(nodes)));
-        nodesOf(predictions, one -> one.services().stream().anyMatch(outcome -> outcome.is(Fate.UNKNOWN)))
+        nodesOf(predictions, one -> one.services().stream().anyMatch(outcome -> outcome.is(Fate.UNKNOWN)
+                        && !outcome.isFor(Remark.UNSETTLED)))
                 .ifPresent(nodes -> problems.add(ProblemKind.UNPREDICTABLE.ofCluster(nodes)));
+        predictions.stream().flatMap(one -> one.services().stream()).filter(one -> one.isFor(Remark.UNSETTLED))
+                .findFirst().ifPresent(one -> problems.add(ProblemKind.UNPREDICTED.ofCluster().because(one.detail())));
         if (services.isEmpty()) {
             problems.add(ProblemKind.UNPREDICTED.ofCluster().because(Remark.NO_RGMANAGER.text()));
         }

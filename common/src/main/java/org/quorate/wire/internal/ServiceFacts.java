@@ -28,10 +28,10 @@ import org.quorate.api.rgmanager.ServiceState;
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
         List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
-        List<Sighting> sightings) {
+        List<Sighting> sightings, List<Breach> breaches) {
     /** Nothing is known. */
     public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
-            List.of(), OrderFacts.NONE, List.of());
+            List.of(), OrderFacts.NONE, List.of(), List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -44,7 +44,11 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         findings = List.copyOf(findings);
         orders = orders == null ? OrderFacts.NONE : orders;
         sightings = sightings == null ? List.of() : List.copyOf(sightings);
+        breaches = breaches == null ? List.of() : List.copyOf(breaches);
     }
+
+    /** A service, or its instance, runs on a node against a rule of cluster.conf. {@code why} quotes no agent. */
+    public record Breach(ServiceName service, int node, String why) {}
 
     /**
      * An instance that runs as a replica.

@@ -5,7 +5,6 @@ import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
@@ -21,6 +20,8 @@ import org.quorate.rgmanager.core.central.CentralEvent;
 import org.quorate.rgmanager.core.central.ScriptCodes;
 import org.quorate.rgmanager.core.central.TriggerMatching;
 import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.policy.RecoveryChoice;
+import org.quorate.rgmanager.core.request.MoveRefusal;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -129,6 +130,8 @@ final class EventMaster {
     void maintained(int node, boolean on) {
         if (context.master() == context.self()) {
             own(new CentralEvent.Maintenance(node, context.nameOf(node), on));
+        } else if (context.central()) {
+            rules.welcomeAll();
         }
     }
 
@@ -146,6 +149,9 @@ final class EventMaster {
                 .forEach(n -> occurred(Occurrence.ofNode(epoch, n, false)));
         present.keySet().stream().filter(n -> !present.get(n).equals(before.get(n)))
                 .forEach(n -> occurred(Occurrence.ofNode(epoch, n, true)));
+        if (!before.equals(present) && context.master() != context.self()) {
+            rules.welcomeAll();
+        }
         // Where a member came or went, everything is looked at anyway.
         if (concluded && before.equals(present)) {
             own(new CentralEvent.Review("services were found to have ended"));
@@ -276,15 +282,9 @@ final class EventMaster {
     /** Counts a restart, if that is what is to be done. */
     private boolean isExceeded(ServiceRecord record) {
         var restarts = context.restarts(record.name());
-        String policy = context.policy(record.name()).recovery().toLowerCase(Locale.ROOT);
-        boolean exceeded = policy.equals("relocate") || restarts.filter(r -> r.exhausted(context.now())).isPresent();
-        restarts.ifPresent(r -> {
-            if (exceeded) {
-                r.clear();
-            } else {
-                r.add(context.now());
-            }
-        });
+        var policy = context.policy(record.name());
+        boolean exceeded = RecoveryChoice.isExceeded(policy, restarts, context.now());
+        RecoveryChoice.after(policy, restarts, context.now());
         return exceeded;
     }
 
@@ -311,12 +311,15 @@ final class EventMaster {
     private Answer answer(CentralEvent.User user, EventRun run) {
         var result = ScriptCodes.result(run.result());
         int owner = run.result() > 0 ? run.result() : context.record(user.service()).owner();
-        return new Answer(result, owner, ScriptCodes.isDone(result) ? "" : why(user.service(), result, run));
+        return new Answer(result, owner, ScriptCodes.isDone(result) ? "" : why(user, result, run));
     }
 
     /** What members or scripts said against it goes before what can be seen. */
-    private String why(ServiceName service, ServiceResult result, EventRun run) {
+    private String why(CentralEvent.User user, ServiceResult result, EventRun run) {
+        var service = user.service();
         return Stream.of(run.refusals(), run.objection()).filter(said -> !said.isEmpty()).findFirst()
+                .or(() -> new MoveRefusal(service, context).of(user.target())
+                        .filter(refusal -> refusal.result() == result).map(Answer::why))
                 .orElseGet(() -> context.configuration().has(service) ? new RefusalReasons(service, context).of(result)
                         : "cluster.conf has no " + service);
     }

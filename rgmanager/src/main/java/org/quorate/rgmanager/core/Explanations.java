@@ -17,8 +17,8 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.placement.Target;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.replication.Replication;
@@ -123,7 +123,7 @@ final class Explanations {
         var policy = context.policy(service);
         var domain = context.configuration().domainOf(service);
         var limit = context.restarts(service);
-        var dependency = new MemberChoice(context).decisiveDependency(service);
+        var dependency = new StartRule(context, service).decisiveDependency();
         return new Explanation.Policy(policy.domain().orElse(""), domain.isPresent(),
                 domain.map(FailoverDomain::ordered).orElse(false),
                 domain.map(FailoverDomain::restricted).orElse(false),

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.placement.Target;
-import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.wire.internal.ServiceFacts;
@@ -29,13 +30,12 @@ record Facts(CoreContext context, Replication replication) {
         var failures = records.stream()
                 .flatMap(record -> PastFailure.of(record, context.history().of(record.name())).stream()).toList();
         var waits = new ArrayList<Wait>();
-        var choice = new MemberChoice(context);
         int placed = 0;
         for (var record : records.stream().filter(one -> one.is(ServiceState.STOPPED)).toList()) {
             var name = record.name();
-            if (!choice.dependencyMet(name)) {
-                waits.add(new Wait(name.text(), Reason.DEPENDENCY,
-                        choice.decisiveDependency(name).orElseThrow().text()));
+            var rule = new StartRule(context, name);
+            if (!rule.dependencyMet()) {
+                waits.add(new Wait(name.text(), Reason.DEPENDENCY, rule.decisiveDependency().orElseThrow().text()));
             } else if (++placed <= MOST_PLACED && context.targets().of(name) instanceof Target.Wait wait) {
                 reason(wait).ifPresent(reason -> waits.add(new Wait(name.text(), reason, "")));
             }
@@ -43,7 +43,14 @@ record Facts(CoreContext context, Replication replication) {
         return new ServiceFacts(replication.replicas(), failures, waits,
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
-                replication.findings(), new StandingOrders(context).facts(), sightings());
+                replication.findings(), new StandingOrders(context).facts(), sightings(), breaches());
+    }
+
+    private List<ServiceFacts.Breach> breaches() {
+        var rules = PlacementRules.written(context);
+        return context.services().stream().map(context::record).filter(record -> context.isOnline(record.owner()))
+                .flatMap(record -> rules.breach(record.name()).stream().map(why -> new ServiceFacts.Breach(
+                        context.configuration().replicated().serviceOf(record.name()), record.owner(), why))).toList();
     }
 
     private List<Sighting> sightings() {

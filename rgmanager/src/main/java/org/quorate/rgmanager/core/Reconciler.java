@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -19,11 +20,14 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
 import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.placement.Tracks;
+import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -45,6 +49,7 @@ final class Reconciler {
     private final Workers workers;
     private final PeerCalls peerCalls;
     private final EventMaster events;
+    private final Replication replication;
     private final Tracks tracks;
     private final Targets targets;
     private final Watchlist changed;
@@ -56,11 +61,17 @@ final class Reconciler {
     private final SortedSet<ServiceName> withoutNode = new TreeSet<>();
     /** The services for which something is due once their worker here has ended its job. */
     private final SortedSet<ServiceName> behindJob = new TreeSet<>();
+    /** The running services that break a rule. Any change of another service may give one of them a node. */
+    private final SortedSet<ServiceName> breaching = new TreeSet<>();
+    /** The memory to take up at the first agreement; none afterwards, and outside a rehearsal. */
+    private PlacementMemory inherited = PlacementMemory.NONE;
 
     /** A request for the record with this version. */
     private record Attempt(Target target, long version) {}
 
-    Reconciler(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events) {
+    Reconciler(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
+            Replication replication) {
+        this.replication = replication;
         this.context = context;
         this.workers = workers;
         this.peerCalls = peerCalls;
@@ -78,9 +89,15 @@ final class Reconciler {
         newcomers.forEach(node -> tracks.arrivals().joined(node, context.now()));
         if (complete.isNews()) {
             context.records().resumeAll();
-            context.services().stream().filter(targets::hasPreferences)
-                    .forEach(service -> tracks.of(service).welcome(newcomers));
+            targets.welcome(newcomers);
         }
+        tracks.restore(inherited, context.now());
+        inherited = PlacementMemory.NONE;
+    }
+
+    /** In a rehearsal, this member goes on from the memory of a real one. */
+    void inherit(PlacementMemory memory) {
+        inherited = memory;
     }
 
     /** Whether this member carries out the target of a service. */
@@ -94,7 +111,7 @@ final class Reconciler {
     }
 
     void look() {
-        if (!context.agreed()) {
+        if (!hasWork()) {
             return;
         }
         var services = new TreeSet<>(changed.take());
@@ -105,6 +122,12 @@ final class Reconciler {
         if (freesRoom) {
             services.addAll(withoutNode);
         }
+        // A conflict may be new, and the service that has to move may be another one than that which has changed.
+        var rules = PlacementRules.written(context);
+        if (services.stream().anyMatch(one -> !breaching.contains(one) && rules.conflict(one).isPresent())) {
+            context.declared().stream().filter(one -> rules.conflict(one).isPresent()).forEach(services::add);
+        }
+        services.addAll(breaching);
         var open = new ArrayDeque<>(services);
         while (!open.isEmpty()) {
             context.configuration().relations().leadersOf(open.pop()).stream().filter(services::add).forEach(open::add);
@@ -119,8 +142,8 @@ final class Reconciler {
             return false;
         }
         var record = context.record(service);
-        // A node that has joined in the middle of the stop is still owed its failback.
-        boolean judged = track.noteStopping(record.is(ServiceState.STOPPING)) && record.is(STOPPED);
+        // A node that has joined during the stop, or since the owner failed, is still owed its failback.
+        boolean judged = track.noteOwner(record) && record.is(STOPPED);
         if (record.is(STARTING, STARTED)) {
             tracks.unplan(service);
         } else if (targets.hasPreferences(service) && !judged) {
@@ -134,15 +157,21 @@ final class Reconciler {
         boolean runs = record.is(STARTED) && context.isOnline(record.owner());
         boolean acts = actor(record) == context.self();
         boolean marks = !runs && steward() == context.self();
-        if (targets.hasPreferences(service)) {
-            boolean owed = runs ? isMoveOwed(targets.of(service), acts)
-                    : record.is(STARTING) || !record.is(DISABLED, FAILED) && targets.isDue(service);
+        if (!targets.hasPreferences(service)) {
+            tracks.of(service).judgeAllAlike();
+        } else if (isOwed(record, runs, acts) && new SightingRules(context, service).adopter().isEmpty()) {
+            tracks.of(service).postpone(targets.ranking(service), runs ? record.owner() : 0);
+        } else {
             // The place that an administrator has chosen by hand sticks, like that of a move.
-            if (owed && new SightingRules(context, service).adopter().isEmpty()) {
-                tracks.of(service).postpone(targets.ranking(service), runs ? record.owner() : 0);
-            } else {
-                tracks.of(service).judge(targets.ranking(service));
-            }
+            tracks.of(service).judge(targets.ranking(service));
+        }
+        if (PlacementRules.written(context).breach(service).isPresent()) {
+            breaching.add(service);
+        } else {
+            breaching.remove(service);
+        }
+        if (runs && context.configuration().replicated().hasPrimary(service)) {
+            replication.review(service);
         }
         withoutNode.remove(service);
         var before = Optional.ofNullable(waits.remove(service));
@@ -156,6 +185,16 @@ final class Reconciler {
             case Target due when acts -> carryOut(service, due);
             case Target _ -> { }
         }
+    }
+
+    /** Whether a start or a move is still to come. */
+    private boolean isOwed(ServiceRecord record, boolean runs, boolean acts) {
+        var service = record.name();
+        if (context.isUnit(service)) {
+            return runs && isMoveOwed(targets.ofPrimary(service), context.members().coordinator() == context.self());
+        }
+        return runs ? isMoveOwed(targets.of(service), acts)
+                : record.is(STARTING) || !record.is(DISABLED, FAILED) && targets.isDue(service);
     }
 
     /**
@@ -264,6 +303,9 @@ final class Reconciler {
         } else if (behindJob.remove(service)) {
             changed.add(service);
         }
+        if (!attempts.containsKey(service)) {
+            unplan(service);
+        }
         if (job.request() == ServiceRequest.START && job.domain() && targets.hasPreferences(service)) {
             tracks.of(service).doubt(context.self());
             changed.add(service);
@@ -281,16 +323,24 @@ final class Reconciler {
         if (attempt.version() == context.records().version(service)) {
             tracks.of(service).attempted(attempt.target(), answer.result(), answer.why(), context.now());
         }
-        if (tracks.unplan(service)) {
-            withoutNode.forEach(changed::add);
-        }
+        unplan(service);
         context.touchWithRelatives(service);
     }
 
-    /** A recovery policy has wanted another member, and found none. A start here would defeat that policy. */
+    private void unplan(ServiceName service) {
+        if (tracks.unplan(service)) {
+            withoutNode.forEach(changed::add);
+            context.touchWithRelatives(service);
+        }
+    }
+
+    /**
+     * A recovery policy has wanted another member, and there is none. A start here would defeat that policy. If there
+     * are others, the recovery has ended for an obstacle, and the service starts once that is gone.
+     */
     private void haltIfGivenUp(ServiceName service) {
         if (context.agreed() && context.record(service).is(STOPPED) && !context.note(service).startDue()
-                && targets.of(service) instanceof Target.Start(int node, _) && node == context.self()) {
+                && context.online().equals(List.of(context.self())) && targets.of(service) instanceof Target.Start) {
             context.halt(service);
         }
     }
@@ -302,5 +352,6 @@ final class Reconciler {
         waits.clear();
         withoutNode.clear();
         behindJob.clear();
+        breaching.clear();
     }
 }

@@ -27,7 +27,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cli.ShortList;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -262,7 +262,7 @@ final class RequestRouter {
     private boolean needsRoom(RgRequest.Act act) {
         var record = context.record(act.service());
         return act.request() == ENABLE && act.target() == 0 && record.is(STOPPED, DISABLED) && !record.frozen()
-                && !context.locked() && new MemberChoice(context).dependencyMet(act.service())
+                && !context.locked() && new StartRule(context, act.service()).dependencyMet()
                 && context.targets().rooms(act.service()).isTaken(act.service());
     }
 

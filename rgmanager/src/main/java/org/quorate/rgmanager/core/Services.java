@@ -10,6 +10,8 @@ import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.change.ChangeScope;
+import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.probe.Probes;
@@ -91,7 +93,7 @@ public final class Services {
         probes = new Probes(context, workers, replication.attributes());
         orders = new Orders(context, replication.attributes());
         answers = new Answers(context, orders);
-        reconciler = new Reconciler(context, workers, peerCalls, events);
+        reconciler = new Reconciler(context, workers, peerCalls, events, replication);
         router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes);
         reconfiguration = new Reconfiguration(context, workers, this::configured);
         records = new RecordUpdates(context, workers, orders, events, probes);
@@ -114,7 +116,8 @@ public final class Services {
     }
 
     /** Prepares this manager for a rehearsal: it sends whole reports, which that replaces, and probes nothing. */
-    public Services rehearsing() {
+    public Services rehearsing(PlacementMemory memory) {
+        reconciler.inherit(memory);
         probes.rehearse();
         agreement.reportWhole();
         return this;
@@ -349,7 +352,15 @@ public final class Services {
         records.remember();
         orders.withdrawRemoved(old);
         probes.sightings().configured(old);
+        endRetryDelays(old);
         orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));
+    }
+
+    /** A changed definition may be the repair, so its start does not wait for the failures of the old one. */
+    private void endRetryDelays(ServiceConfiguration old) {
+        context.services().stream().filter(service -> context.note(service).rounds() > 0
+                        && !ChangeScope.isSame(old, context.configuration(), service))
+                .forEach(context.records()::forgetFailedStarts);
     }
 
     private void configure(ServiceConfiguration next) {

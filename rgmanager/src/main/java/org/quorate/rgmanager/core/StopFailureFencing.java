@@ -13,9 +13,8 @@ import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
-import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -184,18 +183,17 @@ final class StopFailureFencing {
         }
         var others = context.online().stream().filter(node -> node != context.self()).toList();
         boolean place = context.configuration().has(service)
-                && others.stream().anyMatch(node -> couldRun(service, node, others));
+                && others.stream().anyMatch(node -> couldRun(service, node));
         return place ? Optional.empty() : Optional.of("no other member could run it");
     }
 
     /** Some agents give their scores only once the primary is gone, so a running instance has to do. */
-    private boolean couldRun(ServiceName service, int node, List<Integer> others) {
+    private boolean couldRun(ServiceName service, int node) {
         if (context.isUnit(service)) {
             return context.record(ReplicatedServices.instance(context.configuration().replicated().serviceOf(service),
                     node)).is(STARTED);
         }
-        return context.score(service, node, others) != Score.ILLEGAL
-                && new MemberChoice(context).mayRunBeside(service, node);
+        return new StartRule(context, service).againstNode(node).isEmpty();
     }
 
     private String here() {

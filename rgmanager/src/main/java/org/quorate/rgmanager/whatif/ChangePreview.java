@@ -41,6 +41,8 @@ public final class ChangePreview {
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
     private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
     private boolean fails;
+    /** How the start of a rehearsal has differed from the real records. */
+    private Optional<String> falseStart = Optional.empty();
 
     private ChangePreview(ServiceConfiguration old, ManagerSnapshot state, OldDefinitions kept,
             ServiceConfiguration next, KnownFailures known) {
@@ -87,6 +89,9 @@ public final class ChangePreview {
         draft.ifPresent(_ -> preview.remarkOnDraft());
         var runs = IntStream.range(0, Timing.variations(running.services().size(), state.managers().size()))
                 .mapToObj(variation -> preview.rehearse(variation, draft.isPresent(), orders)).toList();
+        if (preview.falseStart.isPresent()) {
+            return Preview.unknown(preview.falseStart.get() + "; try again when the cluster has settled");
+        }
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
@@ -114,6 +119,7 @@ public final class ChangePreview {
 
     private RehearsedChanges rehearse(int variation, boolean updates, List<Plan.Step> orders) {
         var cluster = new Rehearsal(old, state, kept, variation);
+        falseStart = falseStart.or(cluster::falseStart);
         var before = Position.allIn(cluster);
         changed.forEach(cluster.agents()::mend);
         orders.stream().filter(order -> order.action().clearsFailures())

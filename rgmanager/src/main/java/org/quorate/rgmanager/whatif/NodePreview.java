@@ -46,6 +46,10 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
         int variations = Timing.variations(running.services().size(), state.managers().size() + joining.size());
         for (int variation = 0; variation < variations; variation++) {
             var cluster = new Rehearsal(running, state.withoutRemoved(running), kept, variation);
+            var falseStart = cluster.falseStart();
+            if (falseStart.isPresent()) {
+                return Preview.unknown(falseStart.get() + "; try again when the cluster has settled");
+            }
             var before = Position.allIn(cluster);
             failures.plantIn(cluster);
             var locked = cluster.stopDaemons(ids(plan.stopping(), running));

@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.change.InstanceChange;
+import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ActionRule;
@@ -93,7 +94,7 @@ final class Rehearsal {
                 .filter(record -> membership.isMember(record.holder()) || state.victims().contains(record.holder()))
                 .forEach(this::hold);
         for (int node : state.managers()) {
-            boot(node);
+            boot(node, state.memory());
             checks(configuration).forEach(check -> start.passes(node, check)
                     .ifPresent(passes -> tell(node, new ServicesEvent.CheckEnded(check, passes))));
         }
@@ -107,6 +108,11 @@ final class Rehearsal {
         transitions.clear();
     }
 
+    /** How the cores differ from the real records, before they are given anything to do. */
+    Optional<String> falseStart() {
+        return start.difference(snapshot(), configuration);
+    }
+
     private void hold(ServiceRecord record) {
         locks.hold(record.name(), record.holder());
         var by = kept.of(record.name(), configuration);
@@ -115,8 +121,8 @@ final class Rehearsal {
         by.root(record.name()).ifPresent(root -> agents.adopt(record.holder(), root));
     }
 
-    private void boot(int node) {
-        cores.put(node, new Services(node, configuration.again(), time.now(), 1).rehearsing());
+    private void boot(int node, PlacementMemory memory) {
+        cores.put(node, new Services(node, configuration.again(), time.now(), 1).rehearsing(memory));
         tell(node, start.began(node, configuration, kept));
         // A core asks to join only once it has seen a quorate epoch.
         tell(node, new ServicesEvent.EpochInstalled(StandInMembership.beforeJoining(node, configuration)));
@@ -131,7 +137,7 @@ final class Rehearsal {
     void join(Collection<Integer> nodes, StoredAttributes stored) {
         for (int node : nodes) {
             membership.join(node);
-            boot(node);
+            boot(node, PlacementMemory.NONE);
             tell(node, new ServicesEvent.AttributesRead(stored));
             suppose(node, checks(configuration), promotables(configuration));
         }
@@ -157,7 +163,7 @@ final class Rehearsal {
     /** Gives an order as clusvcadm does, and returns the answer if one comes. */
     Optional<RgReply> order(ServicesEvent asked) {
         reply = Optional.empty();
-        tell(cores.firstKey(), asked);
+        tell(cores.containsKey(start.state().self()) ? start.state().self() : cores.firstKey(), asked);
         settle();
         return reply;
     }

@@ -98,7 +98,8 @@ final class RehearsedChanges {
             return new ServiceChange(service, Kind.RESTARTED, vacated.contains(service) ? 0 : was.node(),
                     "it is adopted" + on(owners) + ", where it runs already", List.of());
         } else if (was.node() == 0) {
-            return end.runs() ? change.apply(Kind.RESTARTED, "it starts" + on(owners)) : idle(service);
+            return end.runs() ? change.apply(Kind.RESTARTED, "it starts" + on(owners) + detour(service))
+                    : idle(service);
         } else if (stoppedWhole(service)) {
             return change.apply(Kind.RESTARTED, joined(cause(service), !end.runs() ? whyDown(service)
                     : owners.isEmpty() || owners.contains(was.owner()) ? "it starts again" + on(owners)
@@ -115,6 +116,13 @@ final class RehearsedChanges {
                                 .anyMatch(Rehearsal.Transition::stops))
                 .map(record -> new ServiceChange(record.name(), Kind.REMOVED, record.holder(),
                         "cluster.conf does not have it any more", List.of()));
+    }
+
+    /** A service may start early in a change, and have to stop for a later part of it, such as a switchover. */
+    private String detour(ServiceName service) {
+        return transitions.getOrDefault(service, List.of()).stream().filter(one -> one.unit().equals(service))
+                .dropWhile(Rehearsal.Transition::stops).anyMatch(Rehearsal.Transition::stops)
+                ? ", after an earlier start and stop" : "";
     }
 
     private static String on(List<String> nodes) {

@@ -33,6 +33,8 @@ public final class ServiceForecast {
     private final SortedMap<ServiceName, Position> before;
     private final SortedSet<String> earlierScripts;
     private final KnownFailures failures;
+    /** How the start of the rehearsals differs from the real records. */
+    private final Optional<String> falseStart;
 
     /** What one rehearsal of a loss ends with. */
     private record End(Map<ServiceName, Position> positions, SortedSet<String> scripts) {}
@@ -53,6 +55,7 @@ public final class ServiceForecast {
     public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, OldDefinitions old,
             Optional<ServiceConfiguration> draft, Map<String, List<String>> lacking) {
         var cluster = new Rehearsal(running, now.withoutRemoved(running, draft.orElse(running)), old, 0);
+        falseStart = cluster.falseStart();
         if (now.managers().isEmpty()) {
             cluster.join(running.nodes().keySet());
         }
@@ -76,6 +79,10 @@ public final class ServiceForecast {
 
     /** The outcome for each service, in the order of their names. */
     public List<Outcome> after(ServiceModel.Loss loss) {
+        if (falseStart.isPresent()) {
+            return before.keySet().stream().map(service -> new Outcome(service.text(), Fate.UNKNOWN.text(), "",
+                    List.of(), List.of(), Remark.UNSETTLED.text(), falseStart.get())).toList();
+        }
         var scripts = new TreeSet<String>();
         var runs = new ArrayList<Function<ServiceName, Position>>();
         if (loss.quorate()) {

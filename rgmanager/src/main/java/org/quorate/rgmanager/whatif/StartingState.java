@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
@@ -78,6 +79,28 @@ record StartingState(ManagerSnapshot state, List<VersionedRecord> records) {
                 first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
                 new AttributeReport(true, state.complete(), stored, Stamp.NONE, values.get(false),
                         first.attributes().keepers(), state.complete(), 0, List.of()));
+    }
+
+    /**
+     * A service that the rehearsal has elsewhere than the real cluster, in words. A start is no difference while the
+     * real cluster is about to make some: it is busy, or its plans keep trying a primary or an instance.
+     */
+    Optional<String> difference(ManagerSnapshot rehearsed, ServiceConfiguration configuration) {
+        var ends = rehearsed.records().stream().map(VersionedRecord::record)
+                .collect(Collectors.toMap(ServiceRecord::name, MemberChoice::runner));
+        var differing = state.records().stream().map(VersionedRecord::record)
+                .filter(real -> configuration.has(real.name()) && (real.is(STOPPED, DISABLED, FAILED)
+                        || real.is(STARTED) && state.managers().contains(real.owner())))
+                .filter(real -> MemberChoice.runner(real) != ends.getOrDefault(real.name(), 0)).toList();
+        boolean starting = state.busy()
+                || differing.stream().anyMatch(real -> configuration.replicated().isUnit(real.name()));
+        return differing.stream().filter(real -> !(starting && real.is(STOPPED))).findFirst()
+                .map(real -> real.name() + " runs " + place(MemberChoice.runner(real), configuration) + ", but "
+                        + place(ends.getOrDefault(real.name(), 0), configuration) + " in the prediction");
+    }
+
+    private static String place(int node, ServiceConfiguration configuration) {
+        return node == 0 ? "nowhere" : "on " + configuration.nameOf(node);
     }
 
     /** Whether a manager has seen another node switched off. */

@@ -324,6 +324,9 @@ class DeferredPlacementsTest {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/><ip address='10.0.0.2'/>"
                     + "</service>");
+            // The stop of the whole service must not end before node 1 has heard of it, and the agent is repaired.
+            world.durations.put("stop ip:10.0.0.1", Duration.ofSeconds(1));
+            world.durations.put("stop ip:10.0.0.2", Duration.ofSeconds(1));
             world.stopFailures = 1;
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
                     + "<service name='web'><ip address='10.0.0.1'/><ip address='10.0.0.3'/></service>"));

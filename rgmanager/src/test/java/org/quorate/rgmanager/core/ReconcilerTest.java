@@ -87,8 +87,7 @@ class ReconcilerTest {
         cluster.update(next);
         cluster.pass(20);
 
-        // Central processing looks at every service after an update.
-        assertNodes("a", central ? 1 : 2);
+        assertNodes("a", 2);
         assertThat(cluster.why("a").waitsFor()).isEmpty();
     }
 

@@ -21,6 +21,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
@@ -30,7 +31,7 @@ class TakingOverTest {
 
     private final Services manager = new Services(1,
             Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000)
-            .rehearsing();
+            .rehearsing(PlacementMemory.NONE);
     private final List<ServicesEffect> effects = new ArrayList<>();
 
     @Test

@@ -30,7 +30,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     private Optional<Restart> restart = Optional.empty();
 
     /** A node was restarted at that moment; or what was held back meanwhile was let go. */
-    private record Restart(Moment at, SimulatedNode node, boolean afterWishes) {}
+    private record Restart(Moment at, SimulatedNode node) {}
 
     /** Takes notes from now on. */
     public void watch(Site site) {
@@ -40,7 +40,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     /** Everything is settled: some node is restarted in order, while perhaps something is held back. */
     public void restartOne(Site site, Chance chance, AdministrativeHolds wishes) {
         var node = chance.oneOf(site.nodes());
-        restart = Optional.of(new Restart(site.world().time().now(), node, false));
+        restart = Optional.of(new Restart(site.world().time().now(), node));
         if (chance.permille(HELD_BACK)) {
             wishes.lockStarts(site, node);
         }
@@ -55,7 +55,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
 
     /** Everything is settled again: what was held back is let go. */
     public void takeBack(Site site, AdministrativeHolds wishes) {
-        restart = restart.map(one -> new Restart(site.world().time().now(), one.node(), true));
+        restart = restart.map(one -> new Restart(site.world().time().now(), one.node()));
         wishes.takeBack(site);
     }
 
@@ -86,11 +86,6 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
             case UNINITIALIZED, STARTING, STOPPING, CHECKING, RECOVERABLE, MIGRATING ->
                     Optional.of("it does not come to rest");
         };
-    }
-
-    /** What runs stays where it is whoever came while starts were locked. */
-    private boolean afterWishes() {
-        return restart.filter(Restart::afterWishes).isPresent();
     }
 
     /** Whether something since then explains what no rule does. */
@@ -158,8 +153,7 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
     private Optional<String> better(ServiceSnapshot present, String service, String node, DomainRule domain) {
         // Who decides for all leaves it where it is in a domain without order.
         if (present.layout().isCentral() || present.locked() || isExplained(service)
-                || domainChanged(present.site(), service) || exclusiveInPlay(present.site())
-                || afterWishes()) {
+                || domainChanged(present.site(), service) || exclusiveInPlay(present.site())) {
             return Optional.empty();
         }
         // It runs on without a soft dependency, but could not start again.
@@ -199,7 +193,6 @@ public final class EveryServiceWhereItsPolicySays implements Eventually {
         var fit = present.layout().domain(service).best(present.nodes()).stream()
                 .filter(node -> present.leavesRoom(service, node)).toList();
         boolean reason = record.frozen() || present.locked() || fit.isEmpty() || isExplained(service)
-                || exclusiveInPlay(present.site())
                 || present.layout().resources(service).stream()
                         .anyMatch(one -> isWithFrozen(present.site(), service, one))
                 || !present.layout().dependencies(service).stream().allMatch(present::isStarted);

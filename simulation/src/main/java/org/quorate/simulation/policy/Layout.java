@@ -36,7 +36,53 @@ final class Layout {
 
     /** What a service depends on; the simulator's names have no blanks. */
     List<String> dependencies(String service) {
-        return Stream.of(attribute(service, "depend", "").split(" ")).filter(name -> !name.isEmpty()).toList();
+        return Stream.concat(list(service, "depend").stream(), list(service, "with").stream()).toList();
+    }
+
+    List<String> list(String service, String attribute) {
+        return Stream.of(attribute(service, attribute, "").split(" ")).filter(name -> !name.isEmpty()).toList();
+    }
+
+    /** Whether {@code apart} or {@code exclusive} forbids two services to share a node. */
+    boolean keepsApart(String one, String other) {
+        return avoids(one, other) || avoids(other, one);
+    }
+
+    private boolean avoids(String service, String other) {
+        return isExclusive(service)
+                || list(service, "apart").contains(other) && !attribute(service, "apart_mode", "").equals("soft");
+    }
+
+    boolean hasFollowers(String service) {
+        return services.keySet().stream().anyMatch(other -> list(other, "with").contains(service));
+    }
+
+    /** Its own, or the highest of the services that depend on it. */
+    int importance(String service) {
+        return services.keySet().stream().filter(other -> dependencies(other).contains(service))
+                .mapToInt(this::importance).reduce(Integer.parseInt(attribute(service, "importance", "0")), Math::max);
+    }
+
+    /** The simulator's services need only processors. */
+    int needs(String service) {
+        return processors(attribute(service, "needs", "cpu=0"));
+    }
+
+    int capacity(String node) {
+        return processors(node(node).attribute("capacity", "cpu=0"));
+    }
+
+    private static int processors(String amount) {
+        return Integer.parseInt(amount.substring("cpu=".length()));
+    }
+
+    boolean isMaintained(String node) {
+        return node(node).attribute("maintenance", "0").equals("1");
+    }
+
+    private Element node(String name) {
+        return cluster.children("clusternodes").flatMap(all -> all.children("clusternode"))
+                .filter(one -> one.attribute("name", "").equals(name)).findFirst().orElseThrow();
     }
 
     boolean isExclusive(String service) {

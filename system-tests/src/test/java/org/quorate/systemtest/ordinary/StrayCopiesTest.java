@@ -180,6 +180,48 @@ class StrayCopiesTest extends OneCluster {
     }
 
     @Test
+    @Order(5)
+    @Tag("nightly")
+    void aNewApartMovesARunningServiceOrWarns() {
+        configure(service("a", "domain='second'") + service("b", "domain='second'"));
+        assertThat(exits(0, "quorate service set b apart=a")).contains("apart from service:a");
+        assertThat(nodesWhere("test -e /run/a")).containsExactly(2);
+        assertThat(nodesWhere("test -e /run/b")).hasSize(1).doesNotContain(2);
+
+        configure(service("a", "domain='pair'") + service("b", "domain='pair'"));
+        exits(0, "clusvcadm --ban a -m node1 && clusvcadm --ban b -m node1 && clusvcadm --wait");
+        exits(0, "quorate service set b apart=a --force");
+        assertThat(exits(1, "quorate check -v -t 20")).contains("b runs on node2 against a rule");
+        exits(0, "clusvcadm --unban a && clusvcadm --unban b");
+        configure("");
+    }
+
+    @Test
+    @Order(5)
+    @Tag("nightly")
+    void noMoveStartsAServiceWhoseDependencyIsDisabled() {
+        configure(service("c", "") + service("d", "with='c'"));
+        exits(0, "clusvcadm -d c");
+        List.of(1, 2, 3).forEach(node -> on(node, "rm -f /run/d.calls"));
+        exits(249, "clusvcadm -r d");
+        assertThat(exits(0, "! quorate service move d node1")).contains("depends on");
+        assertThat(nodesWhere("test -e /run/d.calls")).isEmpty();
+        configure("");
+    }
+
+    @Test
+    @Order(5)
+    @Tag("nightly")
+    void predictionsStartFromAMoveThatHasStrandedAFollower() {
+        configure(service("c", "") + service("d", "with='c' domain='pair'"));
+        exits(0, "clusvcadm -r c -m node3");
+        assertThat(exits(0, "quorate check -t 20 --if-down node3")).contains("service:c moves from node3");
+        assertThat(exits(0, "quorate node drain node3 --dry-run")).contains("service:c")
+                .doesNotContain("No running service is interrupted");
+        configure("");
+    }
+
+    @Test
     @Order(6)
     @Tag("nightly")
     void servicesGetPastANodeOnWhichTheirStartsFail() {

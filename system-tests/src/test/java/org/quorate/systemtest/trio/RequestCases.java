@@ -81,7 +81,7 @@ interface RequestCases extends Cases {
         trio().says(1, 0, """
                 Trying to relocate service:db to amcluster3...Success
                 service:db is now running on amcluster3""", "-r", "db", "-n", "amcluster3");
-        // Node 1 is none of the domain's, and it is restricted: the service starts again where it was.
+        // Node 1 is none of the domain's, and it is restricted: the service stays where it is.
         trio().says(1, 239, "Trying to relocate service:db to amcluster1...Failed; service running on original owner",
                 "-r", "db", "-m", "amcluster1");
         trio().says(1, 0, """

@@ -4,7 +4,6 @@ import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
+import org.quorate.rgmanager.core.policy.RecoveryChoice;
 
 /** The default handling of an event, unless a script stops processing: the default trigger. */
 public final class BuiltInRules {
@@ -41,8 +41,7 @@ public final class BuiltInRules {
         IntFunction<EventStep> over = EventStep.Over::new;
         return switch (event) {
             case CentralEvent.Node _, CentralEvent.Maintenance _ -> {
-                // RHCS takes each service to its first node at every node event.
-                concerned(event).forEach(service -> targets.tracks().of(service).welcome(cluster.online()));
+                welcomeAll();
                 yield each(concerned(event), 0, over);
             }
             case CentralEvent.Configuration _, CentralEvent.Review _, CentralEvent.Due _ ->
@@ -51,6 +50,14 @@ public final class BuiltInRules {
                 recover(service, _ -> each(concerned(event), service.is(RECOVERING) ? 1 : 0, over));
             case CentralEvent.User user -> requests.carryOut(user, over);
         };
+    }
+
+    /**
+     * RHCS takes each service to its first node at every node event. All members note that, so that each can predict
+     * a move that has to wait.
+     */
+    public void welcomeAll() {
+        targets.welcome(cluster.online());
     }
 
     /** The services that these rules look at for an event, in their order. */
@@ -90,6 +97,8 @@ public final class BuiltInRules {
         };
         return switch (target) {
             case Target.Start(int node, _) -> place(service, node, ended);
+            case Target.Move(int node, boolean live, _) when !live && cluster.policy(service).migratable() ->
+                placing.stopAndStart(service, NodeLists.first(node, cluster.allowed(service)), ended);
             case Target.Move(int node, _, _) -> place(service, node, ended);
             case Target.Stop(var cause, _) -> orders.stop(service, cause == Target.Stop.Cause.DISABLED, ended);
             case Target.MakeRoom(_, var others, _) -> orders.interrupt(others.getLast(),
@@ -118,18 +127,13 @@ public final class BuiltInRules {
     }
 
     private EventStep recover(ServiceName service, int lastOwner, boolean exceeded, IntFunction<EventStep> then) {
-        String policy = cluster.policy(service).recovery().toLowerCase(Locale.ROOT);
-        boolean giveUp = exceeded && !policy.equals("relocate") && policy.contains("disable");
-        if (policy.equals("disable") || giveUp) {
-            return orders.stop(service, true, then);
-        }
         var nodes = cluster.allowed(service);
-        if (!exceeded) {
-            return placing.moveOrStart(service, NodeLists.first(lastOwner, nodes), false, then);
-        }
-        var others = NodeLists.last(lastOwner, nodes);
-        return others.equals(List.of(lastOwner)) ? orders.halt(service, then)
-                : placing.moveOrStart(service, others, false, then);
+        return switch (RecoveryChoice.action(cluster.policy(service), exceeded)) {
+            case RESTART -> place(service, lastOwner, then);
+            case RELOCATE -> nodes.equals(List.of(lastOwner)) ? orders.halt(service, then)
+                    : placing.moveOrStart(service, NodeLists.last(lastOwner, nodes), false, then);
+            case DISABLE -> orders.stop(service, true, then);
+        };
     }
 
     ServiceOperations orders() {

@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.StartRule;
 
 /** Brings a service to the best of some members, wherever it is now. */
 final class Placing {
@@ -36,12 +37,16 @@ final class Placing {
             // Its manager ends, and stops it first.
             return then.apply(ServiceResult.TRY_AGAIN.code());
         }
-        if (!hasWhatItNeeds(service)) {
+        var rule = new StartRule(cluster, service);
+        if (!rule.dependencyMet()) {
             if (runs && cluster.dependsSoftly(service)) {
                 return byUser || !cluster.policy(service).migratable() ? then.apply(ScriptCodes.ERR_RUNNING)
                         : go(service, nodes, owner, false, then);
             }
-            return stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DEPEND));
+            // A running service waits for a dependency whose fate is open.
+            return runs && cluster.ownerOf(rule.decisiveDependency().orElseThrow()) != 0
+                    ? then.apply(ScriptCodes.ERR_DEPEND)
+                    : stopped(service, owner, _ -> then.apply(ScriptCodes.ERR_DEPEND));
         }
         if (owner != 0 && !runs) {
             return cluster.presence(owner) == Presence.GONE
@@ -60,12 +65,6 @@ final class Placing {
         // It may be that no member takes what is to recover.
         return go(service, nodes, owner, byUser, code -> code < 0 && cluster.record(service).is(RECOVERING)
                 ? stopped(service, 0, _ -> then.apply(code)) : then.apply(code));
-    }
-
-    /** Whether all that it depends on has an owner that is not known to be off. */
-    private boolean hasWhatItNeeds(ServiceName service) {
-        return cluster.policy(service).depend().stream().map(cluster::ownerOf)
-                .allMatch(owner -> owner != 0 && cluster.presence(owner) != Presence.GONE);
     }
 
     private EventStep stopped(ServiceName service, int owner, IntFunction<EventStep> then) {
@@ -95,7 +94,7 @@ final class Placing {
         return stopAndStart(service, nodes, then);
     }
 
-    private EventStep stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
+    EventStep stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
         return orders.interrupt(service,
                 code -> code == ScriptCodes.SUCCESS ? start(service, nodes, then) : then.apply(code));
     }

@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Ranking;
-import org.quorate.rgmanager.core.tree.Threshold;
+import org.quorate.rgmanager.core.policy.RecoveryChoice;
 
 /** The functions that one run of an event script calls: a line each, answered by a line. */
 public final class ScriptCalls {
@@ -141,8 +141,7 @@ public final class ScriptCalls {
         }
         var record = cluster.record(service);
         int owner = MasterView.ownerOf(record);
-        boolean relocates = cluster.policy(service).recovery().equalsIgnoreCase("relocate");
-        boolean exceeded = relocates || cluster.restarts(service).filter(r -> isExhausted(r)).isPresent();
+        boolean exceeded = RecoveryChoice.isExceeded(cluster.policy(service), cluster.restarts(service), cluster.now());
         var words = new ArrayList<String>();
         if (all) {
             words.add(String.valueOf(record.transition()));
@@ -155,10 +154,6 @@ public final class ScriptCalls {
         words.add(record.frozen() ? "frozen" : record.state() == ServiceState.UNINITIALIZED ? "stopped"
                 : record.state().text());
         return new EventStep.Reply(ScriptLine.line(words));
-    }
-
-    private boolean isExhausted(Threshold restarts) {
-        return restarts.exhausted(cluster.now());
     }
 
     private EventStep domain(ServiceName service) {

@@ -4,12 +4,15 @@ import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.central.CentralEvent.User;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.request.MoveRefusal;
 
 /** The event master's handling of clusvcadm(8) requests. */
 final class UserRequests {
@@ -56,7 +59,18 @@ final class UserRequests {
             // It would stop where it runs, and start nowhere.
             return then.apply(ServiceResult.TRY_AGAIN.code());
         }
-        return preferred(user, nodes -> placing.moveOrStart(user.service(), nodes, true, then));
+        return refusal(user).filter(_ -> cluster.isOnline(owner) && owner != user.target()).map(then::apply)
+                .orElseGet(() -> preferred(user, nodes -> placing.moveOrStart(user.service(), nodes, true, then)));
+    }
+
+    /** The code with which a move is refused. An exclusive service may displace one that insists less. */
+    private Optional<Integer> refusal(User user) {
+        var service = user.service();
+        var nodes = user.target() == 0 ? cluster.online() : List.of(user.target());
+        boolean displaces = cluster.policy(service).exclusive() && new StartRule(cluster, service).dependencyMet()
+                && cluster.targets().rooms(service).toFree(service, nodes).isPresent();
+        return new MoveRefusal(service, cluster).of(user.target()).filter(_ -> !displaces)
+                .map(answer -> answer.result().code());
     }
 
     private EventStep relocate(User user, IntFunction<EventStep> then) {
@@ -68,6 +82,10 @@ final class UserRequests {
         int owner = cluster.ownerOf(service);
         if (owner == 0) {
             return preferred(user, nodes -> placing.moveOrStart(service, nodes, true, then));
+        }
+        var refused = refusal(user);
+        if (refused.isPresent()) {
+            return then.apply(refused.get());
         }
         return preferred(user, nodes -> orders.interrupt(service, code -> code == ScriptCodes.SUCCESS
                 ? placing.moveOrStart(service, NodeLists.last(owner, nodes), true, moved -> then.apply(

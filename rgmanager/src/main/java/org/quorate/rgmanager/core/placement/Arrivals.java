@@ -22,8 +22,8 @@ public final class Arrivals {
     private final SortedMap<Integer, Presence> presences = new TreeMap<>();
     /** Since when the manager of each node is expected; only nodes that are silent or victims. */
     private final SortedMap<Integer, Moment> expectedSince = new TreeMap<>();
-    /** When each node's manager last joined; removed when the node is fenced. */
-    private final SortedMap<Integer, Moment> joinedAt = new TreeMap<>();
+    /** Until when each node's manager counts as new; removed when the node is fenced. */
+    private final SortedMap<Integer, Moment> newUntil = new TreeMap<>();
     /** How many memberships in a row ended by fencing within {@link #PROBATION}. */
     private final SortedMap<Integer, Integer> shortLived = new TreeMap<>();
 
@@ -53,27 +53,40 @@ public final class Arrivals {
     }
 
     public void joined(int node, Moment now) {
-        if (joinedAt.containsKey(node) && !isNew(node, now)) {
+        if (newUntil.containsKey(node) && !isNew(node, now)) {
             shortLived.remove(node);
         }
-        joinedAt.put(node, now);
+        newUntil.put(node, now.plus(PROBATION));
     }
 
     public void fenced(int node, Moment now) {
         expectedSince.remove(node);
-        if (joinedAt.containsKey(node)) {
+        if (newUntil.containsKey(node)) {
             shortLived.put(node, isNew(node, now) ? shortLived.getOrDefault(node, 0) + 1 : 0);
-            joinedAt.remove(node);
+            newUntil.remove(node);
         }
     }
 
     /** Until when no running service fails back to a node, because it keeps failing soon after it joins. */
     public Optional<Moment> probation(int node, Moment now) {
         return shortLived.getOrDefault(node, 0) >= FAILURES && isNew(node, now)
-                ? Optional.of(joinedAt.get(node).plus(PROBATION)) : Optional.empty();
+                ? Optional.of(newUntil.get(node)) : Optional.empty();
+    }
+
+    /** The milliseconds that are left of each {@link #probation}. */
+    SortedMap<Integer, Long> probations(Moment now) {
+        var left = new TreeMap<Integer, Long>();
+        newUntil.keySet().forEach(node -> probation(node, now)
+                .ifPresent(end -> left.put(node, now.until(end).toMillis())));
+        return left;
+    }
+
+    void putOnProbation(int node, Moment until) {
+        shortLived.put(node, FAILURES);
+        newUntil.put(node, until);
     }
 
     private boolean isNew(int node, Moment now) {
-        return joinedAt.containsKey(node) && now.isBefore(joinedAt.get(node).plus(PROBATION));
+        return newUntil.containsKey(node) && now.isBefore(newUntil.get(node));
     }
 }

@@ -24,10 +24,11 @@ import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.time.Moment;
 
-/** The {@link Target} of a service that runs. */
+/** The {@link Target} of a service or a primary that runs. */
 final class Moves {
     private final Targets targets;
     private final ClusterState cluster;
@@ -80,13 +81,23 @@ final class Moves {
     }
 
     private Target place() {
-        if (!targets.hasPreferences(service) && !cluster.isMaintained(owner)
-                && cluster.exclusion(service, owner).isEmpty()) {
-            return STAY;
+        if (MemberChoice.ofAll(cluster).startRule(service).bar(owner).isPresent()) {
+            var ranking = targets.ranking(service);
+            if (ranking.fit(owner) == Fit.BARRED) {
+                return departure(ranking, others(ranking).findFirst());
+            }
         }
-        var ranking = targets.ranking(service);
-        var others = targets.rooms(service).free(service, ranking).filter(node -> node != owner);
-        return ranking.fit(owner) == Fit.BARRED ? departure(ranking, others.findFirst()) : improvement(ranking, others);
+        return new Conflicts(targets, cluster).destination(service).map(this::separation)
+                .orElseGet(() -> targets.hasPreferences(service) ? improvement(targets.ranking(service)) : STAY);
+    }
+
+    private Stream<Integer> others(Ranking ranking) {
+        return ranking.free().filter(node -> node != owner);
+    }
+
+    private Target separation(int node) {
+        return new Move(node, isMigratable() && !track.hasMigrationFailed(),
+                cluster.nameOf(owner) + ": " + PlacementRules.written(cluster).conflict(service).orElseThrow());
     }
 
     /** A VM that cannot be migrated is stopped and started. */
@@ -101,9 +112,9 @@ final class Moves {
     }
 
     /** A preference is not worth the outage of a VM that cannot be migrated, nor the stop of an unmanaged resource. */
-    private Target improvement(Ranking ranking, Stream<Integer> others) {
-        var better = others.filter(node -> track.judged(node) == Fit.BARRED || freesFollower(ranking, node))
-                .filter(node -> ranking.fit(node) != Fit.FAILED_BEFORE).filter(ranking::isBetterThanOwner).toList();
+    private Target improvement(Ranking ranking) {
+        var better = others(ranking).filter(node -> ranking.fit(node) != Fit.FAILED_BEFORE && !track.wasTried(node))
+                .filter(node -> freesFollower(ranking, node) || isFailback(ranking, node)).toList();
         if (better.isEmpty() || track.hasMigrationFailed()) {
             return STAY;
         }
@@ -122,23 +133,29 @@ final class Moves {
                         + " keeps failing soon after it joins", probation(better.getFirst())));
     }
 
+    /** A working primary does not fail back. */
+    private boolean isFailback(Ranking ranking, int node) {
+        return track.judged(node) == Fit.BARRED && !cluster.isUnit(service) && ranking.isBetterThanOwner(node);
+    }
+
     /**
      * Whether a follower could run on a node and cannot here, and one of the two is new. A failed start always is,
      * because it can come before the leader is first judged on its new node.
      */
     private boolean freesFollower(Ranking ranking, int node) {
         return ranking.fit(owner) == Fit.STRANDS_FOLLOWER && ranking.fit(node) != Fit.STRANDS_FOLLOWER
-                && (track.judged(owner) != Fit.STRANDS_FOLLOWER || track.judged(node) == Fit.STRANDS_FOLLOWER
+                && (track.judged(owner) != Fit.STRANDS_FOLLOWER || track.judged(node) != Fit.SUITS
                         || PlacementRules.written(cluster).hasFollowerFailedOn(service, owner));
     }
 
     private Optional<Moment> probation(int node) {
-        return targets.tracks().arrivals().probation(node, cluster.now()).filter(_ -> !cluster.central());
+        return targets.tracks().arrivals().probation(node, cluster.now())
+                .filter(_ -> !cluster.central() && !cluster.isUnit(service));
     }
 
     /** A service runs on without its soft dependency, but does not start without it. */
     private boolean couldStartAgain() {
-        return new MemberChoice(cluster).dependencyMet(service);
+        return new StartRule(cluster, service).dependencyMet();
     }
 
     private boolean isMigratable() {

@@ -11,11 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
-import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.SightingRules;
 
 /** The search for a node with room for a service, if need be in place of less important ones. */
@@ -28,11 +26,6 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
         }
     }
 
-    /** The members that can take a service as they are, the best first. */
-    Stream<Integer> free(ServiceName service, Ranking ranking) {
-        return ranking.nodes().stream().filter(node -> choice.mayRunBeside(service, node));
-    }
-
     /** The best free member, or else the one that is cheapest to free. Those with a failed start come after both. */
     Optional<Room> find(ServiceName service) {
         var seen = new SightingRules(cluster, service);
@@ -42,7 +35,7 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
     }
 
     private Optional<Room> find(ServiceName service, List<Integer> nodes) {
-        return free(service, choice.ranking(service, nodes)).findFirst()
+        return choice.ranking(service, nodes).free().findFirst()
                 .map(node -> new Room(node, List.of())).or(() -> toFree(service, nodes));
     }
 
@@ -62,7 +55,7 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
                 .filter(other -> cluster.record(other).is(STARTED, STARTING, STOPPING)
                         && !cluster.record(other).frozen()).sorted(importance.order()).toList();
         var emptied = without(new TreeSet<>(weaker));
-        return emptied.free(service, emptied.choice.ranking(service, nodes))
+        return emptied.choice.ranking(service, nodes).free()
                 .map(node -> new Room(node, occupants(service, node, weaker)))
                 .filter(room -> !room.occupants().isEmpty())
                 .min(Comparator.<Room, ServiceName>comparing(room -> room.occupants().getFirst(),
@@ -77,7 +70,7 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
         for (var other : there.stream().sorted(Comparator.comparing(one -> cluster.record(one).is(STOPPING)))
                 .toList()) {
             leaving.remove(other);
-            if (!without(leaving).choice.mayRunBeside(service, node)) {
+            if (without(leaving).choice.startRule(service).againstNode(node).isPresent()) {
                 leaving.add(other);
             }
         }

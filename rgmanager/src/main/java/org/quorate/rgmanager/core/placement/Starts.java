@@ -20,9 +20,9 @@ import org.quorate.rgmanager.core.placement.Target.Start;
 import org.quorate.rgmanager.core.placement.Target.Stop;
 import org.quorate.rgmanager.core.placement.Target.Wait;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.RetrySchedule;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.wording.Phrase;
 
@@ -93,20 +93,11 @@ final class Starts {
                 + " itself");
     }
 
-    /** The record of a dependency says started until its failed node is fenced. */
     private Optional<Target> dependency() {
-        var choice = new MemberChoice(cluster);
-        if (!choice.dependencyMet(service)) {
-            // The reason names the dependency's state, and one without autostart is about to be disabled.
-            return Optional.of(choice.decisiveDependency(service).filter(targets::isNotAutomatic).isPresent()
-                    ? new Wait(Reason.BUSY, "") : new Wait(Reason.DEPENDENCY, reasons.dependency()));
-        }
-        return cluster.policy(service).depend().stream().map(cluster::record)
-                .filter(other -> switch (cluster.presence(other.owner())) {
-                    case VICTIM, GONE -> true;
-                    case ONLINE, SILENT -> false;
-                }).findFirst().map(other -> new Wait(Reason.DEPENDENCY, service + " depends on " + other.name()
-                        + ", whose node has failed"));
+        var rule = new StartRule(cluster, service);
+        // The reason names the dependency's state, and one without autostart is about to be disabled.
+        return rule.dependency().map(_ -> rule.decisiveDependency().filter(targets::isNotAutomatic).isPresent()
+                ? new Wait(Reason.BUSY, "") : new Wait(Reason.DEPENDENCY, reasons.dependency()));
     }
 
     private Optional<Target> retry() {
@@ -193,7 +184,7 @@ final class Starts {
         if (record.lastOwner() != 0 && !cluster.online().contains(record.lastOwner())) {
             return "members changed, it ran on " + cluster.nameOf(record.lastOwner());
         }
-        var dependency = new MemberChoice(cluster).decisiveDependency(service);
+        var dependency = new StartRule(cluster, service).decisiveDependency();
         if (dependency.isPresent()) {
             return "its dependency " + dependency.get() + " is running";
         }

@@ -23,6 +23,12 @@ public sealed interface Target {
                 && reason != Reason.BUSY && reason != Reason.FENCING;
     }
 
+    /** Whether something is being done, or is about to be. */
+    default boolean isUnderWay() {
+        return !isAtRest() || this instanceof Wait(var reason, _, _)
+                && (reason == Reason.MEMBER || reason == Reason.BUSY || reason == Reason.REFUSED);
+    }
+
     /** The service is as it should be. */
     record Stay() implements Target {}
 

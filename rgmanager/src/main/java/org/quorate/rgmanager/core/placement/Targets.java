@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.rgmanager.core.placement.Target.STAY;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -35,6 +36,17 @@ public record Targets(ClusterState cluster, Tracks tracks) {
         var target = wanted(service);
         return target.isAtRest() || target instanceof Mark ? target
                 : track.pause(cluster.now()).<Target>map(wait -> wait).orElse(target);
+    }
+
+    /** What the rules want of a working primary. Its coordinator carries that out. */
+    public Target ofPrimary(ServiceName service) {
+        return new Moves(this, service).target();
+    }
+
+    /** These members count as new for every service. */
+    public void welcome(List<Integer> nodes) {
+        cluster.declared().stream().filter(service -> isPlaced(service) && hasPreferences(service))
+                .forEach(service -> tracks.of(service).welcome(nodes));
     }
 
     private Target wanted(ServiceName service) {
@@ -103,10 +115,11 @@ public record Targets(ClusterState cluster, Tracks tracks) {
         return cluster.configuration().has(service) && !cluster.isUnit(service);
     }
 
-    /** Whether a service may like one member better than another. */
+    /** Whether a service or a primary may move for a member that it likes better. */
     public boolean hasPreferences(ServiceName service) {
-        return isPlaced(service) && (cluster.policy(service).domain().isPresent()
-                || cluster.configuration().relations().concern(service));
+        boolean ruled = cluster.configuration().relations().concern(service);
+        return isPlaced(service) ? ruled || cluster.policy(service).domain().isPresent()
+                : ruled && cluster.configuration().replicated().hasPrimary(service);
     }
 
     /** Whether only the choice of a node stands between a service that nobody runs and its start. */

@@ -1,5 +1,7 @@
 package org.quorate.rgmanager.core.placement;
 
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -7,7 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
@@ -39,8 +45,10 @@ public final class Track {
     private boolean migrationFailed;
     /** Whether this member has sent a write that replaces this version, in the present epoch. */
     private boolean writing;
-    /** Whether the record of {@link #version} says stopping. */
-    private boolean stopping;
+    /** Whether the record of {@link #version} has an owner. */
+    private boolean owned;
+    /** The nodes to which a switchover has begun since {@link #reopen}, and has not succeeded. */
+    private final SortedSet<Integer> tried = new TreeSet<>();
     /** The number of unfinished probes that its first start waits for. */
     private int probes;
 
@@ -52,22 +60,58 @@ public final class Track {
         version = recordVersion;
         since = now;
         migrationFailed = false;
-        reopen();
+        forgetRequests();
         return true;
     }
 
-    /** Notes whether the new version says stopping, and returns whether the one before did. */
-    public boolean noteStopping(boolean is) {
-        boolean was = stopping;
-        stopping = is;
+    /** Notes the record of the new version, and returns whether the one before had an owner. */
+    public boolean noteOwner(ServiceRecord record) {
+        if (record.is(STARTED)) {
+            tried.remove(record.owner());
+        }
+        boolean was = owned;
+        owned = record.owner() != 0;
         return was;
     }
 
     /** Members or the configuration have changed, so a refused request may succeed, and a write may be lost. */
     public void reopen() {
+        tried.clear();
+        forgetRequests();
+    }
+
+    private void forgetRequests() {
         refusals = 0;
         pause = Optional.empty();
         writing = false;
+    }
+
+    /** A switchover to a node begins. If it fails, it is not repeated for a preference. */
+    public void switchOver(int node) {
+        tried.add(node);
+    }
+
+    boolean wasTried(int node) {
+        return tried.contains(node);
+    }
+
+    /** The copy for a prediction; empty if a new track would decide alike. */
+    Optional<PlacementMemory.Service> copy(ServiceName service) {
+        return judged.isEmpty() && tried.isEmpty() && !migrationFailed ? Optional.empty() : Optional.of(
+                new PlacementMemory.Service(service, version, new TreeMap<>(judged), List.copyOf(tried),
+                        migrationFailed));
+    }
+
+    void restore(PlacementMemory.Service copy) {
+        version = copy.version();
+        judged = new TreeMap<>(copy.judged());
+        tried.addAll(copy.tried());
+        migrationFailed = copy.migrationFailed();
+    }
+
+    /** The service likes all members alike, so nothing is owed to any. */
+    public void judgeAllAlike() {
+        judged.clear();
     }
 
     /** Nothing is owed to the members as they fit now. */

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core.placement;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.time.Moment;
 
 /** All that this member remembers for placement: each {@link Track}, the arrivals, and the starts it has asked for. */
 public final class Tracks {
@@ -53,11 +55,23 @@ public final class Tracks {
     }
 
     /** The choice for one service, which counts the others where they were sent. */
-    MemberChoice choice(ClusterState cluster, ServiceName service) {
+    public MemberChoice choice(ClusterState cluster, ServiceName service) {
         var written = MemberChoice.ofAll(cluster);
         return planned.isEmpty() ? written : written.supposing(
                 other -> other.equals(service) ? null : planned.get(other),
                 node -> plannedLoads.getOrDefault(node, 0) - (planned(service).equals(Optional.of(node)) ? 1 : 0));
+    }
+
+    public PlacementMemory copy(Moment now) {
+        return new PlacementMemory(tracks.entrySet().stream()
+                .flatMap(track -> track.getValue().copy(track.getKey()).stream()).toList(), arrivals.probations(now));
+    }
+
+    /** Takes up the memory of another manager. */
+    public void restore(PlacementMemory memory, Moment now) {
+        memory.services().forEach(copy -> of(copy.name()).restore(copy));
+        memory.probations().forEach((node, millis) -> arrivals.putOnProbation(node,
+                now.plus(Duration.ofMillis(millis))));
     }
 
     public void forget() {

@@ -48,9 +48,9 @@ public interface ClusterState {
         return declared().stream().filter(service -> MemberChoice.runner(record(service)) == node).count();
     }
 
-    /** The same by {@link #expected}. */
-    default long expectedLoad(int node) {
-        return declared().stream().filter(service -> MemberChoice.runner(expected(service)) == node).count();
+    /** The order of some members for a service. It counts other services where this member has sent them. */
+    default Ranking ranking(ServiceName service, List<Integer> considered) {
+        return MemberChoice.ofAll(this).ranking(service, considered);
     }
 
     /** What cluster.conf says. */
@@ -227,11 +227,6 @@ public interface ClusterState {
     /** How its failover domain and its rules rate a member, were just these members online. */
     default Score score(ServiceName service, int node, List<Integer> online) {
         return MemberChoice.ofAll(this).ranking(service, online).score(node);
-    }
-
-    /** Why it has that opinion; to be read behind the member's name. */
-    default String scoreWhy(ServiceName service, int node, List<Integer> online) {
-        return MemberChoice.ofAll(this).ranking(service, online).why(node);
     }
 
     /** How often the service was restarted here, if that is limited. */

@@ -8,6 +8,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
@@ -22,8 +23,8 @@ import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 
 /**
- * What {@code with}, {@code apart}, {@code needs} and {@code require} say of a node. Both modes of processing, and the
- * plans of replicated services, ask here. Each answer is the reason, to be read behind the node's name.
+ * What {@code with}, {@code apart}, {@code needs} and {@code require} say of a node. {@link StartRule} and
+ * {@link Ranking} ask here. Each answer is the reason, to be read behind the node's name.
  */
 public final class PlacementRules {
     private final ClusterState cluster;
@@ -51,7 +52,7 @@ public final class PlacementRules {
     }
 
     /** Why a service must not run on a node. */
-    public Optional<String> against(ServiceName service, int node) {
+    Optional<String> against(ServiceName service, int node) {
         return cluster.exclusion(service, node).or(() -> relations.concern(service)
                 ? againstCompany(service, node).or(() -> unmet(service, node)) : Optional.empty());
     }
@@ -63,15 +64,62 @@ public final class PlacementRules {
                 .or(() -> missingInstance(service, node)).or(() -> unmet(service, node)).isEmpty();
     }
 
-    /** Why a service must leave the node on which it runs. */
-    public Optional<String> againstStaying(ServiceName service) {
+    /** Why exclusive services leave no room on a node, or why the node cannot get the primary. */
+    Optional<String> againstRoom(ServiceName service, int node) {
+        return besideExclusive(service, node, _ -> false).or(() -> cluster.configuration().replicated()
+                .hasPrimary(service) && !runsOn(service, node) ? new Promotion(cluster, service).against(node)
+                : Optional.empty());
+    }
+
+    private Optional<String> besideExclusive(ServiceName service, int node, Predicate<ServiceName> movingToo) {
+        if (cluster.configuration().replicated().isInstance(service)) {
+            return Optional.empty();
+        }
+        Predicate<ServiceName> there = other -> !other.equals(service) && runsOn(other, node) && !movingToo.test(other);
+        var exclusive = cluster.configuration().exclusives().stream().filter(there).findFirst()
+                .map(other -> other + ", which is exclusive, runs on " + cluster.nameOf(node));
+        return exclusive.isPresent() || !cluster.policy(service).exclusive() ? exclusive
+                : cluster.declared().stream().filter(there).findFirst()
+                        .map(other -> service + " is exclusive, and " + other + " runs on " + cluster.nameOf(node));
+    }
+
+    /** The rule that a running service breaks where it is. It stays there as long as it has no other node. */
+    public Optional<String> breach(ServiceName service) {
         var record = records.apply(service);
-        return record.is(STARTED) ? against(service, record.owner()) : Optional.empty();
+        int node = record.owner();
+        return !record.is(STARTED) ? Optional.empty() : conflict(service, node, _ -> false)
+                .or(() -> failedRequirement(service, node)).or(() -> awayFromLeader(service, node, _ -> false));
+    }
+
+    /** The conflict by {@code apart}, {@code needs} or {@code exclusive} that the move of a running service eases. */
+    public Optional<String> conflict(ServiceName service) {
+        var record = records.apply(service);
+        if (!record.is(STARTED) || !relations.concern(service) && cluster.configuration().exclusives().isEmpty()) {
+            return Optional.empty();
+        }
+        var group = groupOf(service);
+        return group.stream().filter(member -> runsOn(member, record.owner()))
+                .flatMap(member -> conflict(member, record.owner(), group::contains)
+                        .map(why -> member.equals(service) ? why : member + ", which is with it: " + why).stream())
+                .findFirst();
+    }
+
+    private Optional<String> conflict(ServiceName service, int node, Predicate<ServiceName> movingToo) {
+        return besideRival(service, node, movingToo).or(() -> overCapacity(service, node))
+                .or(() -> besideExclusive(service, node, movingToo));
+    }
+
+    private Optional<String> overCapacity(ServiceName service, int node) {
+        return relations.of(service).needs.entrySet().stream().filter(need -> need.getValue() > 0)
+                .map(Map.Entry::getKey).filter(name -> used.apply(node).get(name) > relations.capacity(node, name))
+                .findFirst().map(name -> "the services on " + cluster.nameOf(node) + " need " + name + "="
+                        + Amounts.text(used.apply(node).get(name)) + ", and it has "
+                        + Amounts.text(relations.capacity(node, name)));
     }
 
     private Optional<String> againstCompany(ServiceName service, int node) {
         var company = awayFromLeader(service, node, _ -> false).or(() -> missingInstance(service, node));
-        // Nothing that runs is evicted for room, and a soft dependency holds up only a start.
+        // A conflict for room moves a service but never stops it, and a soft dependency holds up only a start.
         if (records.apply(service).holder() == node) {
             return company.filter(_ -> !cluster.policy(service).dependsSoftly()
                     || others(service, node).anyMatch(other -> againstCompany(service, other).isEmpty()));
@@ -147,10 +195,11 @@ public final class PlacementRules {
         return !value.isEmpty() && !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
-    /** The other members that maintenance, its failover domain, its bans and stray copies leave it. */
+    /** The other members that maintenance, its failover domain, its bans, stray copies and room leave it. */
     private Stream<Integer> others(ServiceName service, int node) {
         return cluster.online().stream().filter(other -> other != node && !cluster.isMaintained(other)
-                && cluster.configuration().allows(service, other) && cluster.exclusion(service, other).isEmpty());
+                && cluster.configuration().allows(service, other) && cluster.exclusion(service, other).isEmpty()
+                && againstRoom(service, other).isEmpty());
     }
 
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */
@@ -177,10 +226,17 @@ public final class PlacementRules {
         // Of two running leaders of one follower only the later moves, or they could swap their nodes for ever.
         Predicate<ServiceName> moving = other -> group.contains(other)
                 || runsOn(leader, node) && cluster.configuration().startOrder().compare(leader, other) < 0;
-        return group.stream().skip(1).flatMap(follower -> againstFollower(follower, node, moving)
+        return group.stream().skip(1).filter(follower -> !requiresReplicaOf(follower, leader))
+                .flatMap(follower -> againstFollower(follower, node, moving)
                         .map(why -> follower + ", which is with it, cannot run there: " + why).stream()).findFirst()
                 .or(() -> withoutCapacity(relations.needsOf(absent), node)
                         .map(why -> "together with the services that are with it, it " + why));
+    }
+
+    /** Such a requirement fails wherever the primary goes, so no switchover would be the last. */
+    private boolean requiresReplicaOf(ServiceName follower, ServiceName leader) {
+        return cluster.configuration().replicated().promoted(leader).stream().map(AttributeNames::readable)
+                .anyMatch(relations.of(follower).required::contains);
     }
 
     private Optional<String> againstFollower(ServiceName follower, int node, Predicate<ServiceName> moving) {

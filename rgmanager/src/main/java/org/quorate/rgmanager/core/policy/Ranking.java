@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.Score;
-import org.quorate.wording.Phrase;
 
 /**
  * The order of members for one service: by its rules, then its failover domain, then their load. The domain is asked as
- * if only those members were online that the rules like best, so the next in line becomes the first.
+ * if only those members were online that the rules like best, so the next in line becomes the first. For a
+ * primary, the scores of its agents come before the domain.
  */
 public final class Ranking {
     private static final int NO_PRIORITY = 101;
@@ -66,9 +67,11 @@ public final class Ranking {
     }
 
     private Optional<String> bar(int node) {
-        return cluster.isMaintained(node)
-                ? Optional.of(cluster.isEvacuating(node) ? "to be fenced" : Phrase.DRAINED.mark())
-                : choice.rules().against(service, node);
+        return choice.startRule(service).bar(node).map(StartRule.Obstacle::why);
+    }
+
+    private boolean hasRoom(int node) {
+        return choice.rules().againstRoom(service, node).isEmpty();
     }
 
     public Fit fit(int node) {
@@ -82,6 +85,7 @@ public final class Ranking {
      */
     public SortedMap<Integer, Fit> shortcomings() {
         var found = new TreeMap<>(fits);
+        found.replaceAll((node, fit) -> fit != Fit.BARRED && !hasRoom(node) ? Fit.STRANDS_FOLLOWER : fit);
         found.values().removeIf(fit -> fit.compareTo(Fit.STRANDS_FOLLOWER) > 0);
         found.replaceAll((node, fit) -> fit == Fit.FAILED_BEFORE
                 || !cluster.isMaintained(node) && choice.rules().lacksOnlyRoom(service, node)
@@ -103,7 +107,8 @@ public final class Ranking {
             return cluster.isMaintained(node) ? bar(node).orElseThrow() : domainWords(node, considered);
         }
         var rules = choice.rules();
-        var against = bar(node).or(() -> rules.failedStart(service, node))
+        var against = bar(node).or(() -> node == owner() ? rules.breach(service) : Optional.empty())
+                .or(() -> rules.failedStart(service, node))
                 .or(() -> rules.strandedFollower(service, node))
                 .or(() -> rules.softRival(service, node)).or(() -> rules.failedRequirement(service, node));
         return !preferred.contains(node) ? against.orElseThrow()
@@ -116,23 +121,25 @@ public final class Ranking {
 
     /** The members that are not barred, the best first. */
     public List<Integer> nodes() {
-        return sorted(order(byLoad(choice)));
+        var ties = isPrimary() ? Comparator.<Integer>comparingLong(choice::load).thenComparing(node -> node)
+                : byLoad(choice);
+        return fits.keySet().stream().filter(node -> fit(node) != Fit.BARRED).sorted(order(ties)).toList();
     }
 
-    /** The same as RHCS orders them for a request: by score, and of equal ones the last first. Failed starts lose. */
-    List<Integer> nodesByScore() {
-        return sorted(Comparator.<Integer, Boolean>comparing(node -> fit(node) != Fit.FAILED_BEFORE)
-                .thenComparing(this::score).thenComparing(node -> node).reversed());
+    /** The members against which the {@link StartRule} has nothing, the best first. */
+    public Stream<Integer> free() {
+        return nodes().stream().filter(this::hasRoom);
     }
 
-    private List<Integer> sorted(Comparator<Integer> order) {
-        return fits.keySet().stream().filter(node -> fit(node) != Fit.BARRED).sorted(order).toList();
+    private boolean isPrimary() {
+        return cluster.configuration().replicated().hasPrimary(service);
     }
 
     private Comparator<Integer> order(Comparator<Integer> ties) {
         boolean stays = cluster.configuration().domainOf(service)
                 .filter(domain -> domain.ordered() && !domain.nofailback()).isEmpty();
         return Comparator.<Integer, Fit>comparing(this::fit, Comparator.reverseOrder())
+                .thenComparingLong(node -> isPrimary() ? -new Promotion(cluster, service).score(node).orElse(0L) : 0)
                 .thenComparing(node -> !(stays && node == owner())).thenComparing(byDomain(ties));
     }
 

@@ -16,15 +16,36 @@ public record RecoveryChoice(Action action, String rule) {
 
     /** Decides, and counts the restart or begins the count anew. */
     public static RecoveryChoice after(ServicePolicy policy, Optional<Threshold> restarts, Moment now) {
-        String recovery = policy.recovery().toLowerCase(Locale.ROOT);
-        String rule = "recovery policy " + recovery;
-        boolean restartsFirst = !recovery.equals("disable") && !recovery.equals("relocate");
-        if (restartsFirst && restarts.filter(count -> count.exhausted(now)).isEmpty()) {
+        String rule = "recovery policy " + nameOf(policy);
+        var action = action(policy, isExceeded(policy, restarts, now));
+        if (action == Action.RESTART) {
             restarts.ifPresent(count -> count.add(now));
-            return new RecoveryChoice(Action.RESTART, rule + restarts.map(r -> ", " + r.words(now)).orElse(""));
+            return new RecoveryChoice(action, rule + restarts.map(r -> ", " + r.words(now)).orElse(""));
         }
-        String why = restartsFirst ? rule + ", and " + restarts.orElseThrow().words(now) + " are used up" : rule;
+        String why = restartsFirst(policy) ? rule + ", and " + restarts.orElseThrow().words(now) + " are used up"
+                : rule;
         restarts.ifPresent(Threshold::clear);
-        return new RecoveryChoice(recovery.contains("disable") ? Action.DISABLE : Action.RELOCATE, why);
+        return new RecoveryChoice(action, why);
+    }
+
+    /** Whether no restart is left, as event scripts are told. */
+    public static boolean isExceeded(ServicePolicy policy, Optional<Threshold> restarts, Moment now) {
+        return nameOf(policy).equals("relocate") || restarts.filter(count -> count.exhausted(now)).isPresent();
+    }
+
+    /** What a policy wants, by whether its restarts {@linkplain #isExceeded are exceeded}. */
+    public static Action action(ServicePolicy policy, boolean exceeded) {
+        if (restartsFirst(policy) && !exceeded) {
+            return Action.RESTART;
+        }
+        return nameOf(policy).contains("disable") ? Action.DISABLE : Action.RELOCATE;
+    }
+
+    private static boolean restartsFirst(ServicePolicy policy) {
+        return !nameOf(policy).equals("disable") && !nameOf(policy).equals("relocate");
+    }
+
+    private static String nameOf(ServicePolicy policy) {
+        return policy.recovery().toLowerCase(Locale.ROOT);
     }
 }

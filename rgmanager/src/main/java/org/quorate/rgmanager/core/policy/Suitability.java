@@ -25,16 +25,17 @@ public record Suitability(int node, String name, Presence presence, Score score,
     public static Suitability of(ServiceName service, int node, ClusterState cluster) {
         var presence = cluster.presence(node);
         var online = cluster.online();
-        var choice = new MemberChoice(cluster);
+        var ranking = MemberChoice.ofAll(cluster).ranking(service, online);
+        var rules = new StartRule(cluster, service).rules();
+        var taken = rules.against(service, node).or(() -> rules.againstRoom(service, node));
         String why = switch (presence) {
-            case ONLINE -> online.contains(node) ? choice.words(service, node, online) : "its rgmanager is"
-                    + " shutting down";
+            case ONLINE -> !online.contains(node) ? "its rgmanager is shutting down"
+                    : taken.filter(_ -> ranking.score(node) != Score.ILLEGAL).orElseGet(() -> ranking.why(node));
             case SILENT -> "its rgmanager has not joined";
             case VICTIM -> "it failed and is not fenced yet";
             case GONE -> "it is not a member";
         };
-        return new Suitability(node, cluster.nameOf(node), presence, cluster.score(service, node, online),
-                choice.mayRunBeside(service, node), why);
+        return new Suitability(node, cluster.nameOf(node), presence, ranking.score(node), taken.isEmpty(), why);
     }
 
     /** How all nodes suit a service. */

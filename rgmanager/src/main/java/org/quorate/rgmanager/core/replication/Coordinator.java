@@ -1,7 +1,6 @@
 package org.quorate.rgmanager.core.replication;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,10 +8,9 @@ import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
-import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.plan.Plan;
-import org.quorate.rgmanager.core.policy.MemberChoice;
-import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -81,7 +79,7 @@ final class Coordinator {
         if (run.isEmpty() && !requests.isBusy() && mayPlan()) {
             roll.noteVersion();
             countFailures();
-            begin(goal(), false, _ -> { });
+            pursue(goal());
             if (run.isEmpty()) {
                 roll.next().ifPresent(goal -> begin(goal, false, failure -> roll.ended(goal, failure)));
             }
@@ -105,11 +103,11 @@ final class Coordinator {
         if (!mayPlan()) {
             return Optional.empty();
         }
-        var service = instances.service();
+        var rule = instances.startRule(instances.service());
         var wanted = context.online().stream().filter(node -> instances.unwanted(node).isEmpty()).toList();
         boolean elects = instances.hasPrimary() && instances.head().is(ServiceState.STOPPED)
-                && new MemberChoice(context).dependencyMet(service) && wanted.stream().anyMatch(node ->
-                instances.runs(node) && context.score(service, node, List.of(node)) != Score.ILLEGAL);
+                && rule.dependencyMet()
+                && wanted.stream().anyMatch(node -> instances.runs(node) && rule.bar(node).isEmpty());
         return elects ? Optional.of("a promotion: " + instances.whyNoCandidate()) : wanted.stream()
                 .filter(node -> instances.lacksInstance(node) && !starts.isDue(node)).findFirst()
                 .map(node -> "the next attempt to start its instance on " + context.nameOf(node))
@@ -159,18 +157,36 @@ final class Coordinator {
         if (primary == 0) {
             return Goal.of(Goal.Primary.STAYS, requests.preferred(), "");
         }
-        var service = instances.service();
-        var mustGo = instances.promotion().ruledOut(primary)
-                .or(() -> PlacementRules.written(context).againstStaying(service).filter(_ -> mustLeaveFor(primary)));
-        return instances.primaryFault().map(this::recovery)
-                .or(() -> mustGo.map(why -> Goal.of(Goal.Primary.MOVES, 0, context.nameOf(primary) + ": " + why)))
-                .orElse(Goal.NONE);
+        return instances.primaryFault().map(this::recovery).or(() -> instances.promotion().ruledOut(primary)
+                        .map(why -> Goal.of(Goal.Primary.MOVES, 0, context.nameOf(primary) + ": " + why)))
+                .orElseGet(() -> instances.unwanted(primary).isPresent() ? Goal.NONE : placement());
     }
 
-    /** A failed requirement moves the primary only if there is a candidate: a dead gateway stops nothing. */
-    private boolean mustLeaveFor(int primary) {
-        return context.configuration().relations().required(instances.service()).isEmpty()
-                || planner.best(0, node -> node != primary) != 0;
+    /** The goal for a working primary whose instance stays. */
+    private Goal placement() {
+        return switch (context.targets().ofPrimary(instances.service())) {
+            case Target.Move(int node, _, var why) when planner.best(node, one -> one == node) != 0 -> {
+                track().switchOver(node);
+                yield Goal.of(Goal.Primary.MOVES, node, why);
+            }
+            case Target.Stop(var cause, var why) when cause == Target.Stop.Cause.NO_NODE ->
+                Goal.of(Goal.Primary.MOVES, 0, why);
+            case Target _ -> Goal.NONE;
+        };
+    }
+
+    /** A primary that its agents' scores have chosen may strand a follower, and nobody has accepted that. */
+    private void pursue(Goal goal) {
+        int before = instances.primary();
+        begin(goal, false, _ -> {
+            if (instances.primary() != before && instances.primary() != goal.target()) {
+                track().doubt(instances.primary());
+            }
+        });
+    }
+
+    private Track track() {
+        return context.targets().tracks().of(instances.service());
     }
 
     private Goal recovery(String fault) {

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
-import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.state.CoreContext;
 
 /** The primary and the instances of one service, as the records and attributes show them now. */
@@ -33,6 +33,11 @@ record Instances(CoreContext context, ServiceName service) {
 
     Promotion promotion() {
         return new Promotion(context, service);
+    }
+
+    /** The start rule of the primary, or of an instance. */
+    StartRule startRule(ServiceName unit) {
+        return MemberChoice.ofAll(context).startRule(unit);
     }
 
     boolean hasPrimary() {
@@ -88,8 +93,10 @@ record Instances(CoreContext context, ServiceName service) {
         if (!isWanted()) {
             return Optional.of("the service is disabled");
         }
-        if (context.score(on(node), node, List.of(node)) == Score.ILLEGAL) {
-            return Optional.of(context.scoreWhy(on(node), node, List.of(node)));
+        var rule = startRule(on(node));
+        var obstacle = rule.againstNode(node);
+        if (obstacle.isPresent()) {
+            return obstacle.map(StartRule.Obstacle::why);
         }
         if (context.attribute(node, AttributeNames.ban(service)).isPresent()) {
             return Optional.of("its agent has banned it; clusvcadm -c " + service + " -m " + context.nameOf(node)
@@ -98,10 +105,8 @@ record Instances(CoreContext context, ServiceName service) {
         if (primary() == 0 && new DataNodes(this).excludes(node)) {
             return Optional.of(new DataNodes(this).whyExcluded(node));
         }
-        var choice = new MemberChoice(context);
-        return choice.dependencyMet(on(node)) || context.policy(service).dependsSoftly() && mayRun(node)
-                ? Optional.empty() : choice.decisiveDependency(on(node)).map(other -> "it depends on " + other
-                        + ", which is " + context.record(other).state().text());
+        return rule.dependency().filter(_ -> !(context.policy(service).dependsSoftly() && mayRun(node)))
+                .map(StartRule.Obstacle::why);
     }
 
     /** What a rolling restart has yet to see of a node's instance; empty if nothing, or if nobody looks after it. */
@@ -134,10 +139,7 @@ record Instances(CoreContext context, ServiceName service) {
         if (!context.online().contains(node)) {
             return Optional.of(context.isOnline(node) ? "its rgmanager is shutting down" : "it is not online");
         }
-        if (context.score(service, node, List.of(node)) == Score.ILLEGAL) {
-            return Optional.of(context.scoreWhy(service, node, List.of(node)));
-        }
-        return MemberChoice.ofAll(context).againstRoom(service, node).or(() -> unwanted(node))
+        return startRule(service).against(node).map(StartRule.Obstacle::why).or(() -> unwanted(node))
                 .or(() -> runs(node) ? Optional.empty() : Optional.of("its instance is not running"));
     }
 

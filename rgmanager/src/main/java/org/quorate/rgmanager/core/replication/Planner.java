@@ -63,7 +63,7 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
         var record = instances.recordOn(node);
         return (record.is(STOPPED, DISABLED) || stop.contains(node)) && context().online().contains(node)
                 && !record.frozen() && starts.isDue(node) && instances.unwanted(node).isEmpty()
-                && new MemberChoice(context()).dependencyMet(instances.on(node));
+                && instances.startRule(instances.on(node)).against(node).isEmpty();
     }
 
     private boolean isAnyStarting() {
@@ -72,16 +72,16 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
 
     /** The node to promote; 0 if there is none, or the best one has a pause to wait for. */
     int best(int preferred, Predicate<Integer> considered) {
-        if (!instances.hasPrimary() || !instances.isWanted() || instances.head().is(FAILED)
-                || !new MemberChoice(context()).dependencyMet(instances.service())) {
+        if (!instances.hasPrimary() || !instances.isWanted() || instances.head().is(FAILED)) {
             return 0;
         }
         var candidates = instances.nodes(node -> considered.test(node) && instances.againstPromotion(node).isEmpty());
+        var ranked = MemberChoice.ofAll(context()).ranking(instances.service(), candidates).nodes();
+        // The scores say where the newest data is, so here they also come before the wishes of followers.
         return candidates.stream().max(Comparator.<Integer, Boolean>comparing(node -> node == preferred)
                         .thenComparing(node -> -promotions.count(node))
                         .thenComparing(node -> instances.promotion().score(node).orElse(0L))
-                        .thenComparing(node -> context().score(instances.service(), node, candidates))
-                        .thenComparing(node -> -context().writtenLoad(node)).thenComparing(node -> -node))
+                        .thenComparing(node -> -ranked.indexOf(node)))
                 .filter(promotions::isDue).orElse(0);
     }
 

@@ -72,6 +72,12 @@ public final class Replication {
         }
     }
 
+    /** Something has changed that bears on the place of a primary. */
+    public void review(ServiceName service) {
+        local.add(service);
+        shared.add(service);
+    }
+
     /** Does what the changes of this event call for. */
     public void look() {
         for (var services = take(local); !services.isEmpty(); services = take(local)) {

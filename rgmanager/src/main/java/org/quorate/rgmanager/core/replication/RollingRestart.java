@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
-import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
@@ -96,7 +95,7 @@ final class RollingRestart {
         int primary = instances.primary();
         String name = context.nameOf(primary);
         if (instances.nodes(node -> node != primary && instances.runs(node)
-                && context.score(instances.service(), node, List.of(node)) != Score.ILLEGAL).isEmpty()) {
+                && instances.startRule(instances.service()).bar(node).isEmpty()).isEmpty()) {
             return Optional.of(new Goal(Goal.Primary.RESTARTS, List.of(primary), 0, name + ": " + WHY));
         }
         String remedy = "; clusvcadm -R " + instances.service() + " -m " + name + " restarts the primary where it is";

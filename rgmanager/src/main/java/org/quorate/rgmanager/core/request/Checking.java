@@ -125,7 +125,7 @@ final class Checking {
         var choice = RecoveryChoice.after(context.policy(), cluster.restarts(context.name()), cluster.now());
         return new RequestStep.Because(choice.rule() + "; " + why, () -> switch (choice.action()) {
             case RESTART -> new Starting(context).start(START_RECOVER);
-            case RELOCATE -> new Relocating(context).relocate(0, List.of(), answer -> answer);
+            case RELOCATE -> new Relocating(context).recover(List.of(), answer -> answer);
             case DISABLE -> new Stopping(context).stop(DISABLE, answer -> answer);
         });
     }

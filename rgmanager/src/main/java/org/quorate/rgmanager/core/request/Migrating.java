@@ -7,12 +7,10 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
-import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** The steps of a live migration. */
@@ -84,13 +82,9 @@ final class Migrating {
         if (!cluster.isOnline(target)) {
             return refuse(ServiceResult.NO_NODE, reasons.away(target));
         }
-        var alone = List.of(target);
-        if (cluster.score(context.name(), target, alone) == Score.ILLEGAL) {
-            return refuse(ServiceResult.DEPENDENCY, reasons.mayNotRun(target, alone));
-        }
-        var taken = context.choice().againstRoom(context.name(), target);
-        if (taken.isPresent()) {
-            return refuse(ServiceResult.DEPENDENCY, taken.get());
+        var obstacle = context.rule().againstNode(target);
+        if (obstacle.isPresent()) {
+            return refuse(ServiceResult.DEPENDENCY, reasons.of(obstacle.get(), target));
         }
         if (record.owner() == target) {
             return Optional.of(new Answer(ServiceResult.SUCCESS, target, "it runs there already"));

@@ -8,7 +8,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.policy.MemberChoice;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.wording.Phrase;
 
@@ -129,12 +129,25 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
                 + because(ready.why().isEmpty() ? ready.result().text() : ready.why());
     }
 
-    String mayNotRun(int node, List<Integer> online) {
-        return cluster.nameOf(node) + " may not run " + service + ": " + cluster.scoreWhy(service, node, online);
+    String mayNotRun(int node, String why) {
+        return cluster.nameOf(node) + " may not run " + service + ": " + why;
+    }
+
+    /** An obstacle to the start on a node, as a sentence of its own. */
+    String of(StartRule.Obstacle obstacle, int node) {
+        return switch (obstacle.kind()) {
+            case DEPENDENCY -> dependency();
+            case NODE, RULE -> mayNotRun(node, obstacle.why());
+            case ROOM -> obstacle.why();
+        };
     }
 
     public String dependency() {
-        var other = new MemberChoice(cluster).decisiveDependency(service).orElseThrow();
+        var rule = new StartRule(cluster, service);
+        var other = rule.decisiveDependency().orElseThrow();
+        if (!rule.dependencyMet() && cluster.record(other).is(ServiceState.STARTED)) {
+            return service + " depends on " + other + ", whose node has failed";
+        }
         return service + " depends on " + other + ", which is " + cluster.record(other).state().text()
                 + "; " + Phrase.START.mark(other) + " first";
     }

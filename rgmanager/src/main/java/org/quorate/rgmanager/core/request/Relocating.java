@@ -45,24 +45,20 @@ final class Relocating {
     /**
      * Moves it, which is stopped after a failure.
      *
-     * @param preferred node id of the member asked for, 0 for none
-     * @param refusals  what is said against this member
+     * @param refusals what is said against this member
      */
-    RequestStep relocate(int preferred, List<String> refusals, Function<Answer, RequestStep> then) {
+    RequestStep recover(List<String> refusals, Function<Answer, RequestStep> then) {
         if (context.record().is(DISABLED, UNINITIALIZED)) {
             return then.apply(Answer.because(ServiceResult.INVALID, context.reasons().notPutElsewhere(refusals)));
         }
-        return against(preferred).<RequestStep>map(then)
-                .orElseGet(() -> place(online(preferred), START_RECOVER, refusals,
-                why -> stayStopped(why, then), then));
+        return place(0, START_RECOVER, refusals, why -> stayStopped(why, then), then);
     }
 
     private Optional<Answer> against(int preferred) {
         if (context.record().is(DISABLED, UNINITIALIZED)) {
             return Optional.of(Answer.because(ServiceResult.INVALID, context.reasons().disabled()));
         }
-        return online(preferred) == 0 ? Optional.empty() : context.choice().againstRoom(context.name(), preferred)
-                .map(taken -> Answer.because(ServiceResult.DEPENDENCY, taken));
+        return new MoveRefusal(context.name(), context.cluster()).of(preferred);
     }
 
     /** Who is not there cannot be preferred. */
@@ -90,9 +86,8 @@ final class Relocating {
         if (isCancelled()) {
             return then.apply(context.cancelled());
         }
-        if (preferred == context.self() && context.isForbiddenHere()) {
-            var no = Answer.because(ServiceResult.FAILURE,
-                    context.reasons().mayNotRun(preferred, List.of(preferred)));
+        if (preferred == context.self() && context.barredHere().isPresent()) {
+            var no = Answer.because(ServiceResult.FAILURE, context.barredHere().get());
             return next(context.others(), how, context.refused(refusals, preferred, no), nowhere, then);
         }
         if (preferred == context.self()) {
@@ -102,7 +97,7 @@ final class Relocating {
         if (preferred == 0) {
             return next(context.others(), how, refusals, nowhere, then);
         }
-        if (context.choice().best(context.name(), sorted(preferred), context.self()) != preferred) {
+        if (context.rule().againstNode(preferred).isPresent()) {
             return backHome(context.refusedBy(List.of(preferred), refusals), then);
         }
         var others = ServiceContext.without(context.others(), preferred);
@@ -139,10 +134,6 @@ final class Relocating {
         });
     }
 
-    private List<Integer> sorted(int preferred) {
-        return List.of(Math.min(preferred, context.self()), Math.max(preferred, context.self()));
-    }
-
     private RequestStep next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
         if (isCancelled()) {
@@ -151,8 +142,8 @@ final class Relocating {
         if (candidates.isEmpty()) {
             return nowhere.apply(context.reasons().nowhere(refusals));
         }
-        int target = context.choice().best(context.name(), candidates, context.self());
-        if (target == context.self()) {
+        int target = context.best(candidates).orElse(0);
+        if (target == 0) {
             return backHome(context.refusedBy(candidates, refusals), then);
         }
         return ask(target, how, ASKED_AGAIN, then,
@@ -187,8 +178,8 @@ final class Relocating {
             return giveUp(context.reasons().locked(), then);
         }
         // It may have been stopped when somebody here asked for it to be moved, and this may be no place for it.
-        if (context.isForbiddenHere()) {
-            return giveUp(context.reasons().mayNotRun(context.self(), List.of(context.self())), then);
+        if (context.barredHere().isPresent()) {
+            return giveUp(context.barredHere().get(), then);
         }
         return new RequestStep.Because("no other member takes it: " + why, () -> new Starting(context).startHere(
                 START_RECOVER, answer -> answer.isDone()

@@ -12,11 +12,11 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServicePolicy;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -38,8 +38,13 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
         return new RefusalReasons(name, cluster);
     }
 
-    MemberChoice choice() {
-        return new MemberChoice(cluster);
+    StartRule rule() {
+        return new StartRule(cluster, name);
+    }
+
+    /** The best of these members that can take it. */
+    Optional<Integer> best(List<Integer> candidates) {
+        return cluster.ranking(name, candidates).free().findFirst();
     }
 
     /** The other members whose managers take part. */
@@ -61,13 +66,13 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
     /** All that is said against members: by themselves, and by the rules against those that were not asked. */
     String refusedBy(List<Integer> notAsked, List<String> refusals) {
         var all = new ArrayList<>(refusals);
-        notAsked.forEach(n -> all.add(cluster.nameOf(n) + ": " + choice().words(name, n, cluster.online())));
+        notAsked.forEach(n -> all.add(cluster.nameOf(n) + ": " + Suitability.of(name, n, cluster).why()));
         return reasons().nowhere(all);
     }
 
-    /** Whether its failover domain keeps it away from this member, whoever else is online. */
-    boolean isForbiddenHere() {
-        return cluster.score(name, self(), List.of(self())) == Score.ILLEGAL;
+    /** Why this member is barred for it, whoever else is online. */
+    Optional<String> barredHere() {
+        return rule().bar(self()).map(obstacle -> reasons().of(obstacle, self()));
     }
 
     /** Why it cannot run on this machine: a part of it has no agent here. */

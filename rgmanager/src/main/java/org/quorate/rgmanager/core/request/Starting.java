@@ -20,6 +20,8 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 
@@ -53,38 +55,31 @@ final class Starting {
     }
 
     private RequestStep startIfFit(ServiceRequest asked, boolean chosen) {
+        // RHCS restarts it on a barred member too. Who restarts what is stopped need not know where it may run.
         boolean mayMove = asked == RESTART || asked == START_RECOVER;
-        if (!mayMove) {
-            Score score = context.cluster().score(context.name(), context.self(), context.cluster().online());
-            if (chosen ? score == Score.ILLEGAL : score != Score.BEST) {
-                return Answer.because(ServiceResult.FAILURE,
-                        context.reasons().mayNotRun(context.self(), context.cluster().online()));
-            }
+        var unfit = mayMove ? Optional.<String>empty()
+                : context.barredHere().or(() -> chosen ? Optional.empty() : notTheBest());
+        if (unfit.isPresent()) {
+            return Answer.because(ServiceResult.FAILURE, unfit.get());
         }
-        // This comes before the search for another member, which starts what it is told to.
-        if (!context.choice().dependencyMet(context.name())) {
-            var refused = Answer.because(ServiceResult.DEPENDENCY, context.reasons().dependency());
-            return asked == START_RECOVER
-                    ? new RequestStep.Because(refused.why(), () -> context.stopEnded(STOPPED, () -> refused)) : refused;
-        }
-        if (mayMove && context.isForbiddenHere()) {
-            // RHCS starts it here all the same. Who restarts what is stopped need not know where it may run.
-            return elsewhere(context.reasons().mayNotRun(context.self(), context.cluster().online()));
-        }
-        var taken = taken().or(context::lacking);
-        if (taken.isPresent()) {
-            return context.record().frozen() ? Answer.because(ServiceResult.FROZEN, context.reasons().frozen())
-                    : elsewhere(taken.get());
-        }
-        return startHere(asked, answer -> switch (answer.result()) {
+        Function<Answer, RequestStep> then = answer -> switch (answer.result()) {
             case SUCCESS -> context.record().is(STARTED) ? context.runsHere() : answer;
             // A recovery that is given up must not look as if it went on.
-            case TRY_AGAIN -> asked == START_RECOVER
+            case TRY_AGAIN, DEPENDENCY -> asked == START_RECOVER
                     ? new RequestStep.Because(answer.why(), () -> context.stopEnded(STOPPED, () -> answer)) : answer;
             case RUNNING, FROZEN -> answer;
-            case EXCLUSIVE -> elsewhere(answer.why());
+            case EXCLUSIVE -> context.record().frozen()
+                    ? Answer.because(ServiceResult.FROZEN, context.reasons().frozen()) : elsewhere(answer.why());
             default -> undo(answer.why(), () -> elsewhere(answer.why()), aborted -> aborted);
-        });
+        };
+        return refusal().or(() -> context.lacking().map(Starting::notHere)).map(then)
+                .orElseGet(() -> startHere(asked, then));
+    }
+
+    private Optional<String> notTheBest() {
+        var here = Suitability.of(context.name(), context.self(), context.cluster());
+        return here.score() == Score.BEST ? Optional.empty()
+                : Optional.of(context.reasons().mayNotRun(context.self(), here.why()));
     }
 
     /** Stops what a failed start has left here. If that fails too, the service is failed and the request is over. */
@@ -95,7 +90,7 @@ final class Starting {
     }
 
     private RequestStep elsewhere(String why) {
-        return new RequestStep.Because(why, () -> new Relocating(context).relocate(0, List.of(why), moved -> {
+        return new RequestStep.Because(why, () -> new Relocating(context).recover(List.of(why), moved -> {
             if (moved.result() != ServiceResult.FAILURE) {
                 return moved;
             }
@@ -137,23 +132,31 @@ final class Starting {
     }
 
     private RequestStep write(ServiceRequest asked, Function<Answer, RequestStep> then) {
-        return new RequestStep.Write(r -> taken(asked).isEmpty()
+        return new RequestStep.Write(r -> refusal(asked).isEmpty()
                 && Advice.toStart(r, asked, context.cluster()) instanceof Advice.Go
                 ? Optional.of(starting(r)) : Optional.empty(), false,
                 () -> new RequestStep.Operate(Operation.START, started -> ended(started, then)),
-                () -> taken(asked).map(why -> then.apply(Answer.because(ServiceResult.EXCLUSIVE, why)))
-                        .orElseGet(() -> startHere(asked, then)));
+                () -> refusal(asked).map(then).orElseGet(() -> startHere(asked, then)));
     }
 
-    /** Why there is no room here; another service may have begun to start since this one was found fit. */
-    private Optional<String> taken() {
-        return context.choice().againstRoom(context.name(), context.self());
+    /** The answer of the {@link StartRule}. It is asked before the wait for the lock, and again with the write. */
+    private Optional<Answer> refusal() {
+        return context.rule().against(context.self()).map(obstacle -> {
+            String why = context.reasons().of(obstacle, context.self());
+            return obstacle.kind() == StartRule.Kind.DEPENDENCY ? Answer.because(ServiceResult.DEPENDENCY, why)
+                    : notHere(why);
+        });
     }
 
     /** A start that nobody has asked for also gives way to a soft apart. */
-    private Optional<String> taken(ServiceRequest asked) {
-        return taken().or(() -> asked == ServiceRequest.START
-                ? context.choice().rules().yields(context.name(), context.self()) : Optional.empty());
+    private Optional<Answer> refusal(ServiceRequest asked) {
+        return refusal().or(() -> asked != ServiceRequest.START ? Optional.empty()
+                : context.rule().rules().yields(context.name(), context.self()).map(Starting::notHere));
+    }
+
+    /** Nothing was begun here, and another member may take the service. */
+    private static Answer notHere(String why) {
+        return Answer.because(ServiceResult.EXCLUSIVE, why);
     }
 
     private ServiceRecord starting(ServiceRecord record) {
@@ -184,22 +187,15 @@ final class Starting {
         if (cluster.locked()) {
             return Answer.because(ServiceResult.FAILURE, context.reasons().locked());
         }
-        var alone = List.of(context.self());
-        if (cluster.score(context.name(), context.self(), alone) != Score.BEST) {
-            return Answer.because(ServiceResult.FAILURE, context.reasons().mayNotRun(context.self(), alone));
-        }
-        var lacking = context.lacking();
-        if (lacking.isPresent()) {
-            return Answer.because(ServiceResult.FAILURE, lacking.get());
-        }
-        var taken = taken();
-        if (taken.isPresent()) {
-            return Answer.because(ServiceResult.EXCLUSIVE, taken.get());
+        var refused = context.barredHere().or(context::lacking).map(why -> Answer.because(ServiceResult.FAILURE, why))
+                .or(this::refusal);
+        if (refused.isPresent()) {
+            return refused.get();
         }
         return startHere(asked, answer -> switch (answer.result()) {
             case SUCCESS -> context.runsHere();
             case RUNNING -> new Answer(answer.result(), context.record().owner(), answer.why());
-            case FROZEN, EXCLUSIVE -> answer;
+            case FROZEN, EXCLUSIVE, DEPENDENCY -> answer;
             case TRY_AGAIN -> new RequestStep.Because(answer.why(), () -> context.giveUpRecovery(
                     () -> Answer.because(ServiceResult.FAILURE, answer.why())));
             default -> new RequestStep.Because(answer.why(), () -> new Stopping(context).stop(
@@ -212,14 +208,18 @@ final class Starting {
 
     /** Starts it where its failover domain likes it best. */
     RequestStep followDomain() {
-        return followDomain(context.cluster().online(), List.of());
+        boolean recovering = context.record().is(RECOVERING);
+        // A failed start leaves it recovering, for the next member. After the last one, nobody else would end that.
+        return RequestSteps.whenAnswered(followDomain(context.cluster().online(), List.of()), answer ->
+                recovering || answer.isDone() || !context.record().is(RECOVERING) ? answer
+                        : new RequestStep.Because(answer.why(), () -> context.giveUpRecovery(() -> answer)));
     }
 
     private RequestStep followDomain(List<Integer> candidates, List<String> refusals) {
         if (!refusals.isEmpty() && context.isCancelled()) {
             return context.cancelled();
         }
-        int target = context.choice().best(context.name(), candidates, 0);
+        int target = context.best(candidates).orElse(0);
         if (target == 0) {
             return Answer.because(ServiceResult.FAILURE, context.refusedBy(candidates, refusals));
         }

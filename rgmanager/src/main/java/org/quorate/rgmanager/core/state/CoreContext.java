@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
@@ -47,7 +48,6 @@ public final class CoreContext implements MasterView {
     private final SortedMap<Part, SortedSet<ServiceName>> formerUsers = new TreeMap<>();
     private final ServiceChanges changes = new ServiceChanges();
     private final NodeLoads writtenLoads = new NodeLoads(changes, "written load", s -> runner(record(s)));
-    private final NodeLoads expectedLoads = new NodeLoads(changes, "expected load", s -> runner(expected(s)));
     private final Targets targets = new Targets(this, new Tracks());
     private final PartLocks parts = new PartLocks(this);
     private final RunningAgents calls = new RunningAgents(this);
@@ -121,8 +121,8 @@ public final class CoreContext implements MasterView {
     }
 
     @Override
-    public long expectedLoad(int node) {
-        return expectedLoads.of(node);
+    public Ranking ranking(ServiceName service, List<Integer> considered) {
+        return targets.tracks().choice(this, service).ranking(service, considered);
     }
 
     /** An event is in hand since now. */

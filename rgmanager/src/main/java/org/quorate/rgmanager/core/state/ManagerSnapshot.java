@@ -15,6 +15,8 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.attribute.Sightings;
+import org.quorate.rgmanager.core.placement.PlacementMemory;
+import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -26,12 +28,20 @@ import org.quorate.wire.internal.Sighting;
  * @param managers the node ids of the managers, in the order in which they would become coordinator
  * @param silent   the members without one, and the absent hands-off nodes that may still run
  * @param complete whether no absent node can have newer attributes
+ * @param busy     whether the start, stop or move of a service is due or under way
+ * @param self     the node id of the manager that was asked, and would get an order
  */
 public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List<Integer> victims, boolean locked,
-        List<VersionedRecord> records, List<NodeAttribute> attributes, boolean complete) {
+        List<VersionedRecord> records, List<NodeAttribute> attributes, boolean complete, PlacementMemory memory,
+        boolean busy, int self) {
     /** A cluster of which no node has started. */
-    public static final ManagerSnapshot NONE =
-            new ManagerSnapshot(List.of(), List.of(), List.of(), false, List.of(), List.of(), true);
+    public static final ManagerSnapshot NONE = new ManagerSnapshot(List.of(), List.of(), List.of(), false, List.of(),
+            List.of(), true, PlacementMemory.NONE, false, 0);
+
+    /** A manager of release 0.4.0 sends no memory. */
+    public ManagerSnapshot {
+        memory = memory == null ? PlacementMemory.NONE : memory;
+    }
 
     /** The state of a manager that agrees with the others. */
     public static ManagerSnapshot of(CoreContext context) {
@@ -39,7 +49,9 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
         return new ManagerSnapshot(joinings.keySet().stream().sorted(Comparator.comparing(joinings::get)).toList(),
                 context.silent().stream().filter(node -> !context.isSwitchedOff(node)).toList(), context.victims(),
                 context.records().locked(), context.records().all(),
-                attributesOf(context), context.attributes().isComplete());
+                attributesOf(context), context.attributes().isComplete(),
+                context.targets().tracks().copy(context.now()),
+                context.services().stream().map(context.targets()::of).anyMatch(Target::isUnderWay), context.self());
     }
 
     public Stream<Sighting> sightings() {
@@ -51,13 +63,13 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
         return new ManagerSnapshot(managers, silent, victims, locked, records.stream()
                 .filter(one -> one.record().holder() != 0 || Stream.of(configurations)
                         .anyMatch(configuration -> configuration.has(one.record().name()))).toList(),
-                attributes, complete);
+                attributes, complete, memory, busy, self);
     }
 
     /** The same if these absent nodes are off. */
     public ManagerSnapshot withOff(List<Integer> nodes) {
         return new ManagerSnapshot(managers, silent.stream().filter(node -> !nodes.contains(node)).toList(), victims,
-                locked, records, attributes, complete);
+                locked, records, attributes, complete, memory, busy, self);
     }
 
     /** The services and instances that run by an older cluster.conf, each with its version. */

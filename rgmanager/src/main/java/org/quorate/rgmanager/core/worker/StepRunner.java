@@ -330,6 +330,9 @@ final class StepRunner {
         if (request == ServiceRequest.EXPECT) {
             expecting = Optional.of(ask.target());
         }
+        if (ask.isStart()) {
+            context.targets().tracks().plan(service, ask.target());
+        }
         long number = ++numbers;
         waitFor(new WaitCondition.Reply(number));
         boolean enabling = enables && ask.isStart() && record().is(DISABLED);

@@ -16,8 +16,8 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
@@ -266,7 +266,7 @@ public final class Worker {
 
     /** Why a job that nobody has ordered is not due any more. */
     private Optional<String> overtaken(Job job) {
-        if (job.isForDependency() && new MemberChoice(context).dependencyMet(service)) {
+        if (job.isForDependency() && new StartRule(context, service).dependencyMet()) {
             return Optional.of("its dependency is running again");
         }
         boolean settled = context.isOnline(record().owner()) || record().is(DISABLED, FAILED)

@@ -19,9 +19,9 @@ import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
 import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.ClusterState;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkResult;
@@ -250,7 +250,7 @@ final class TracedCluster {
     private void queueStartIfBest(int node, ServiceName service) {
         var cluster = around(node);
         if (cluster.score(service, node, online) == Score.BEST
-                && new MemberChoice(cluster).mayRunBeside(service, node)) {
+                && new StartRule(cluster, service).againstNode(node).isEmpty()) {
             queue(node, ServiceRequest.START, service, node);
         }
     }
@@ -258,11 +258,11 @@ final class TracedCluster {
     /** The original also asks for the start of what runs elsewhere, and for the stop of what can run nowhere. */
     private void queueInVain(int node, ServiceName service, boolean looksAtAll) {
         var record = records.get(service);
-        var choice = new MemberChoice(around(node));
-        if (record.frozen() || !choice.dependencyMet(service) || !choice.mayRunBeside(service, node)) {
+        var obstacle = new StartRule(around(node), service).against(node);
+        if (record.frozen() || obstacle.filter(one -> one.kind() != StartRule.Kind.NODE).isPresent()) {
             return;
         }
-        if (record.is(ServiceState.STOPPED) && choice.ranking(service, online).nodes().isEmpty()) {
+        if (record.is(ServiceState.STOPPED) && around(node).ranking(service, online).nodes().isEmpty()) {
             queue(node, ServiceRequest.STOP, service, 0);
         } else if (looksAtAll && record.owner() != node && online.contains(record.owner())) {
             queueStartIfBest(node, service);
@@ -309,6 +309,12 @@ final class TracedCluster {
             @Override
             public ServiceRecord record(ServiceName service) {
                 return records.getOrDefault(service, ServiceRecord.unwritten(service));
+            }
+
+            /** The original counts no load, so its traces hold for members that are equally loaded. */
+            @Override
+            public long writtenLoad(int member) {
+                return 0;
             }
 
             @Override

@@ -12,7 +12,6 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /** Reads commands such as {@code req 1 enable service:a}, has them done, and gives the trace. */
@@ -67,8 +66,9 @@ final class TracedCommands {
                             .in(state(words[3]), 0).ownedBy(Math.max(number(words, 4), 0))));
             case "fod" -> cluster.configuration.nodes().keySet().forEach(n -> trace.add("  node " + n + ": "
                     + cluster.around(1).score(service(words, 1), n, cluster.online).ordinal()));
-            case "best" -> trace.add("  best other than " + words[1] + ": " + new MemberChoice(cluster.around(1))
-                    .best(service(words, 2), cluster.online, number(words, 1)));
+            case "best" -> trace.add("  best other than " + words[1] + ": " + cluster.around(1)
+                    .ranking(service(words, 2), cluster.online).free().filter(node -> node != number(words, 1))
+                    .findFirst().orElse(number(words, 1)));
             case "lock" -> cluster.locked = true;
             case "unlock" -> cluster.locked = false;
             case "quorate" -> cluster.quorate = words[1].equals("1");

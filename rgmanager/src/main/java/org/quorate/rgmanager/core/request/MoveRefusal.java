@@ -1,0 +1,38 @@
+package org.quorate.rgmanager.core.request;
+
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.policy.ClusterState;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+
+/** Refuses a move that the {@link StartRule} dooms, before anything is stopped. The result codes are those of RHCS. */
+public record MoveRefusal(ServiceName service, ClusterState cluster) {
+    /** The refusal of a move to a node; one that is not online, or 0, stands for any other than the owner. */
+    public Optional<Answer> of(int target) {
+        var record = cluster.record(service);
+        var rule = new StartRule(cluster, service);
+        var reasons = new RefusalReasons(service, cluster);
+        // A frozen service, and one that waits for fencing, have refusals of their own.
+        boolean runs = record.is(STARTED) && !record.frozen() && cluster.isOnline(record.owner())
+                && cluster.victims().isEmpty();
+        if (!rule.dependencyMet() && (runs || record.is(STOPPED) && !record.frozen())) {
+            return Optional.of(Answer.because(ServiceResult.DEPENDENCY, reasons.dependency()));
+        }
+        boolean named = cluster.isOnline(target);
+        var taken = Optional.of(target).filter(_ -> named).flatMap(rule::againstNode)
+                .filter(obstacle -> obstacle.kind() != StartRule.Kind.NODE);
+        if (taken.isPresent() || !runs || target == record.owner()) {
+            return taken.map(obstacle -> Answer.because(ServiceResult.DEPENDENCY, obstacle.why()));
+        }
+        var nodes = named ? List.of(target) : ServiceContext.without(cluster.online(), record.owner());
+        return nodes.stream().anyMatch(node -> rule.againstNode(node).isEmpty()) ? Optional.empty()
+                : Optional.of(new Answer(ServiceResult.ORIGINAL_OWNER, record.owner(),
+                        new ServiceContext(service, cluster).refusedBy(nodes, List.of())));
+    }
+}
