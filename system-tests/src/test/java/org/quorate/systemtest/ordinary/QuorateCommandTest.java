@@ -78,7 +78,7 @@ class QuorateCommandTest extends OneCluster {
         var server = NodeFiles.server(owner());
 
         assertThat(exits(4, "quorate service add shop script name=x file=/etc/init.d/jbo"))
-                .contains("node3 has no script /etc/init.d/jbo", "service:shop would not run afterwards");
+                .contains("node3 has no /etc/init.d/jbo", "service:shop would not run afterwards");
         assertThat(exits(4, "quorate service set shop " + Layout.ADDRESS + " address=192.186.110.100"))
                 .contains("service:shop would not run afterwards");
         assertThat(exits(4, "quorate service set shop max_restars=2 recovery=relocat"))

@@ -1,9 +1,9 @@
 package org.quorate.tools.admin.change;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,9 +33,9 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
         // A node whose mounts hang must not hold up its own drain.
         var faults = UpdateScope.changes(active.config().root(), next.root(), List.of("rm", "fencedevices"))
                 ? DraftFaults.ask(active.paths(), draft) : DraftFaults.NONE;
-        faults.added().forEach(fault -> lacks.remove(fault.line()));
-        var tested = new Effect(lacks.stream().map(line -> "Warning: " + line).toList(), List.of(), List.of())
-                .and(faults.effect(faults.added().isEmpty() ? _ -> false : disabledIn(next)::contains));
+        // The new faults would mostly be repeated by the list of missing programs.
+        var tested = faults.added().isEmpty() ? new Effect(lacks, List.of(), List.of()).and(faults.effect(_ -> false))
+                : faults.effect(disabledIn(next)::contains);
 
         var plan = new Plan(draft, steps, faults.lacking());
         var predicted = predict(plan);
@@ -54,15 +54,15 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
         return UpdateEffect.of(active.paths(), active.draft().bytes(), plan, Wording.QUORATE);
     }
 
-    /** Asks whether all members would take the draft, and returns the programs that they miss for it. */
-    private Set<String> rehearse() throws IOException {
+    /** Asks whether all members would take the draft, and returns a warning for each program that one misses. */
+    private List<String> rehearse() throws IOException {
         try (var ccsd = ActiveConfig.connect(active.paths())) {
-            var lines = new LinkedHashSet<String>();
+            var lines = new ArrayList<String>();
             for (var verdict : ccsd.rehearse(draft).verdicts()) {
                 if (!verdict.refusal().isEmpty()) {
                     throw new IOException(verdict.node() + " would refuse the update: " + verdict.refusal());
                 }
-                verdict.lacks().forEach(lack -> lines.add(verdict.node() + " has no " + lack));
+                verdict.lacks().forEach(lack -> lines.add("Warning: " + verdict.node() + " has no " + lack));
             }
             return lines;
         } catch (RefusedException refused) {
