@@ -83,9 +83,14 @@ public final class OrdersHold implements Invariant, Eventually {
 
     private void ended(Subject subject, ServiceRequest order, ServiceResult result) {
         if (open.merge(subject, -1, Integer::sum) == 0 && !overlapping.remove(subject)
-                && result == ServiceResult.SUCCESS && LASTING.contains(order)) {
+                && result == ServiceResult.SUCCESS && LASTING.contains(order) && !isInstance(subject.service())) {
             latest.put(subject, new Confirmed(order, managers()));
         }
+    }
+
+    /** Orders are about services. The disable of one instance only clears its record, as after a failed stop. */
+    private static boolean isInstance(String name) {
+        return name.matches(".*@\\d+");
     }
 
     private List<Member> managers() {
