@@ -206,6 +206,7 @@ class StrayCopiesTest extends OneCluster {
         exits(249, "clusvcadm -r d");
         assertThat(exits(0, "! quorate service move d node1")).contains("depends on");
         assertThat(nodesWhere("test -e /run/d.calls")).isEmpty();
+        exits(0, "clusvcadm -e c");
         configure("");
     }
 
