@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceChange;
@@ -13,6 +14,7 @@ import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.Sighting;
 import org.quorate.wording.Wording;
 
 /** The effect of a valid draft on the running cluster: the members test it, and the predictor uses their results. */
@@ -38,16 +40,26 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
                 : faults.effect(disabledIn(next)::contains);
 
         var plan = new Plan(draft, steps, faults.lacking());
+        // A regular probe may find something while the prediction runs, so this is read before it.
+        var seen = sightings();
         var predicted = predict(plan);
         var moving = predicted.preview().services().stream().filter(one -> OPERATED.contains(one.kind()))
                 .map(ServiceChange::service).toList();
         if (!moving.isEmpty()) {
-            var seen = active.orders().facts().sightings();
             tested = tested.and(new Probing(active.paths()).beforeStarts(moving));
-            predicted = seen.equals(active.orders().facts().sightings()) ? predicted : predict(plan);
+            predicted = seen.isPresent() && seen.equals(sightings()) ? predicted : predict(plan);
         }
         return new Judged(tested.and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
                 .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty());
+    }
+
+    /** Empty if rgmanager does not answer, which the prediction reports. */
+    private Optional<List<Sighting>> sightings() {
+        try {
+            return Optional.of(active.orders().facts().sightings());
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
     }
 
     private UpdateEffect predict(Plan plan) {
