@@ -130,7 +130,7 @@ class PausesTest extends OneCluster {
         String unfenced = " stop_failure=\"fence\"";
         apply(conf("", "").replace(unfenced, "").replace("'web'", "'old'"));
         sh(node(3), "clusvcadm -e old && : > /run/app.stuck");
-        exits(0, "quorate service remove old");
+        assertThat(exits(1, "quorate service remove old")).contains("stop on script");
         assertThat(exits(0, "quorate status")).contains("old was removed", "Its stop has failed");
 
         sh(node(3), "rm /run/app.stuck");
