@@ -87,12 +87,16 @@ export function Review() {
   );
 }
 
+/** The draft that is being applied keeps its preview: its own update would make a new one fail as outdated. */
+let applying: { revision: string; report: CommandReport } | undefined;
+
 /** `quorate` judges the draft, except for a planner, a file, a stopped cluster and nodes with an older ricci. */
 async function preview(revision: string) {
   try {
     if (!isFile() && may('APPLY'))
       return await api<CommandReport>('POST', inCluster('/config-commands/preview'), { revision });
   } catch (error) {
+    if (applying?.revision === revision) return applying.report;
     if ((error as Error).cause !== 'no-command') throw error;
   }
   return api<Impact>('POST', inCluster('/draft/preview'));
@@ -101,6 +105,7 @@ async function preview(revision: string) {
 function CommandForm({ revision, report }: { revision: string; report: CommandReport }) {
   async function apply({ comment, force, undo }: Attributes) {
     const update = { revision, comment, force: !!force, undoOnFailure: !!undo };
+    applying = { revision, report };
     await succeeded(await api<Task>('POST', inCluster('/config-commands'), update));
     await loadDraft();
     announce(t('Version {0} is applied.', activeRoot()!.attributes.config_version), []);
