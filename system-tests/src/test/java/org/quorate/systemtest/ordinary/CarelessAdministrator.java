@@ -172,6 +172,8 @@ final class CarelessAdministrator {
         System.out.println("power cut of node" + victim.number());
         victim.powerOff();
         awaitRunning(Workloads.SERVICES.stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
+        // Fencing leaves a node off that it finds off.
+        victim.powerOn();
         cluster.awaitHealth();
         awaitCalm();
         return true;
