@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -38,7 +37,7 @@ record ConsoleApi(Blade node) {
     JsonNode run(List<String> words, boolean force) throws IOException {
         String route = words.getFirst().equals("service") ? "service-commands" : "node-commands";
         String body = JSON.writeValueAsString(Map.of("command", words, "force", force));
-        var preview = (ObjectNode) Awaitility.await("a preview").atMost(Duration.ofMinutes(1))
+        var preview = (ObjectNode) Awaitility.await("a preview").atMost(Cluster.PATIENCE)
                 .until(() -> call(route + "/preview", body), answer -> answer.has("result"));
         var task = call(route, body);
         while (task.path("state").asText().equals("running")) {

@@ -30,7 +30,7 @@ record Workloads(List<Blade> nodes, Path disk) {
             END
             printf '#!/bin/sh\\n[ $1 = stop ] || { echo no licence; exit 1; }' > /etc/unlicensed
             chmod +x /etc/worker /etc/unlicensed
-            for name in web cache files; do ln -s worker /etc/$name; done; sync -f /etc""";
+            for name in web cache files; do ln -sf worker /etc/$name; done; sync -f /etc""";
 
     /** A resource on a node. A program has the identity of its process, so a restart shows. */
     record Active(String service, String kind, String node, String identity) {}
