@@ -13,9 +13,13 @@ record LogEntry(long atMs, String daemon, String level, String text) {
     private static final Pattern LOGGED =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d\\.\\d{3}) (\\w+) (INFO|WARN|ERROR) +(.*)");
     private static final Pattern SENT = Pattern.compile("entry (\\d{1,18}) (\\w+) (\\w+) (.*)");
-    /** What daemons log at each start, epoch and update. All else tells of an incident or an order. */
+    /**
+     * The lines of each start, epoch and update. The logs of earlier releases have no field for that, and a line that
+     * is reworded is merely shown.
+     */
     private static final Pattern ROUTINE = Pattern.compile(String.join("|",
-            "dlmd .*", "\\w+ this node is .*", "\\w+ connected to .*", "(?!cmand)\\w+ \\w+ [0-9.]+ started, pid .*",
+            "dlmd .*", "\\w+ this node is (\\S+ at |the event master).*", "\\w+ connected to .*",
+            "(?!cmand)\\w+ \\w+ [0-9.]+ started, pid .*",
             "ccsd (/|all members have|update to version|configuration version).*",
             "cmand (locked in memory|running with|server listening|loading cluster.conf|cluster.conf of version).*",
             "cmand (/var/lib/cluster/cmand.votes does not exist|\\S+ no members discovered).*",
