@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.wire.internal.DraftProbe;
 
 /**
  * What an administrator is about to do.
@@ -16,8 +17,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
  * @param draft the bytes of a cluster.conf that is applied first; empty for none
  * @param steps are taken one after the other
  * @param lacking by service, the nodes that lack something which the draft needs for it
+ * @param probes of the resources that the draft adds
  */
-public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lacking) {
+public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lacking, List<DraftProbe> probes) {
     /** In a step, the node that predicts. No node has this name. */
     public static final String HERE = ".";
 
@@ -25,7 +27,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
     public enum Action {
         ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
         FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON, RELEASE,
-        APPLY_UPDATE, COPY_ORDERS, COPY_BANS;
+        APPLY_UPDATE, COPY_ORDERS, COPY_BANS, CONFIRM_STOPPED, FORCE_ENABLE, UNLOCK;
 
         /** Whether it prepares for the draft, and so is taken before it. */
         public boolean precedesUpdate() {
@@ -45,7 +47,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
         /** Whether it may start the services that it is about. */
         public boolean mayStart() {
             return endsPause() || this == ENABLE || this == RESTART || this == RELOCATE || this == MIGRATE
-                    || this == BAN || this == UNBAN;
+                    || this == BAN || this == UNBAN || this == FORCE_ENABLE || this == UNLOCK;
         }
 
         /** Whether an administrator says with it that the cause of the service's failures is repaired. */
@@ -86,6 +88,9 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
             return switch (action) {
                 case ENABLE -> request(ServiceRequest.ENABLE, id);
                 case DISABLE -> request(ServiceRequest.DISABLE, id);
+                case CONFIRM_STOPPED -> new Message.Request(new RgRequest.Act(ServiceRequest.DISABLE, name(), 0, true));
+                case FORCE_ENABLE -> request(ServiceRequest.FORCE, id);
+                case UNLOCK -> new Message.Request(new RgRequest.SetLock(false));
                 case STOP -> request(ServiceRequest.STOP_USER, id);
                 case RESTART -> request(ServiceRequest.RESTART, id);
                 case RELOCATE -> request(ServiceRequest.RELOCATE, id);
@@ -124,7 +129,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
     /** A step in one of rgmanager's two protocols. */
     public sealed interface Message {
         /** A request that RHCS has too. */
-        record Request(RgRequest.Act act) implements Message {}
+        record Request(RgRequest request) implements Message {}
 
         /** Any other. */
         record Order(ServiceOrder order) implements Message {}
@@ -134,11 +139,12 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
         draft = draft == null ? new byte[0] : draft;
         steps = List.copyOf(steps);
         lacking = lacking == null ? Map.of() : lacking;
+        probes = probes == null ? List.of() : probes;
     }
 
     /** A plan whose draft was not tested on the nodes. */
     public Plan(byte[] draft, List<Step> steps) {
-        this(draft, steps, Map.of());
+        this(draft, steps, Map.of(), List.of());
     }
 
     /** An update of cluster.conf. */

@@ -14,6 +14,7 @@ import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.wire.Cbor;
+import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wording.Wording;
 
 /**
@@ -31,6 +32,8 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
     public static final String RISKS = "risks";
     /** The argument for a {@link NodePlan}. */
     public static final String NODES = "nodes";
+    /** The argument for a {@link DraftProbe.Request}. */
+    public static final String PROBE = "probe";
     /** The program's place below the root of a node. */
     public static final String INSTALLED = "usr/lib/quorate/what-if";
     /** A time for the daemons that a busy node does not exceed. */
@@ -95,6 +98,11 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
         } catch (IOException failed) {
             return Preview.unknown(failed.getMessage());
         }
+    }
+
+    /** Runs the agents of the resources that a draft adds. Only root may cause this. */
+    public List<DraftProbe> probe(DraftProbe.Request request) throws IOException {
+        return run(List.of(PROBE), request, DraftProbe.Results.class).probes();
     }
 
     /**

@@ -15,9 +15,10 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param pauses   those that begin or end
  * @param fails    whether one of the orders would fail; a remark says why
  * @param postponed the changes of the draft that wait for the end of a pause
+ * @param strays   the findings of the draft's probes that would hold up a start, as sentences
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed) {
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> strays) {
 
     /**
      * A service that goes on by its old definition.
@@ -34,7 +35,7 @@ public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services
     }
     /** A preview in which no pause begins or ends, and no order fails. */
     public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
-        this(votes, services, remarks, unknown, List.of(), false, List.of());
+        this(votes, services, remarks, unknown, List.of(), false, List.of(), List.of());
     }
 
     /** The preview of a plan that could not be rehearsed. */

@@ -2,28 +2,68 @@ package org.quorate.ccsd.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.agents.ready.AgentReadiness;
+import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
+import org.quorate.whatif.PredictorProcess;
+import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
+import org.quorate.wording.Wording;
 
-/** This node's readiness tests, applied to a cluster.conf that is not in force. Any thread may ask. */
+/** This node's readiness tests and probes, applied to a cluster.conf that is not in force. Any thread may ask. */
 record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentReadiness agents) {
     static final Duration LIMIT = Duration.ofSeconds(100);
     /** The rest of the time is for the report of the agents that have answered. */
     private static final Duration AGENTS_LIMIT = Duration.ofSeconds(90);
 
-    DraftTest of(ClusterConfig active, ClusterConfig draft) {
-        var task = new FutureTask<>(() -> compare(active, draft));
+    DraftTest of(Document active, ClusterConfig draft, byte[] document) {
+        var round = new TimedRound(LIMIT);
+        var probed = round.start(() -> hasNewResource(active.config(), draft)
+                ? probe(new DraftProbe.Request(node, active.bytes(), document)) : DraftTest.none(node, ""));
+        var task = new FutureTask<>(() -> compare(active.config(), draft));
         // A virtual thread would hang together with its carrier.
         Thread.ofPlatform().daemon().name("test-draft").start(task);
-        return new TimedRound(LIMIT).result(task)
+        var tests = round.result(task)
                 .orElse(DraftTest.none(node, "its files were not read; a mount or an agent may hang"));
+        var probes = round.result(probed).orElse(DraftTest.none(node, "its probes have not ended"));
+        return new DraftTest(node, tests.faults(), tests.untested().isEmpty() ? probes.untested() : tests.untested(),
+                probes.probes(), false);
+    }
+
+    /** Saves a process where a draft only changes rules, or removes something. */
+    private static boolean hasNewResource(ClusterConfig active, ClusterConfig draft) {
+        return !resources(active).containsAll(resources(draft));
+    }
+
+    private static Set<List<String>> resources(ClusterConfig config) {
+        return config.root().children("rm").flatMap(rm -> rm.children().stream())
+                .filter(one -> !one.name().equals("failoverdomains"))
+                .flatMap(one -> one.name().equals("service") ? one.children().stream() : Stream.of(one))
+                .flatMap(DraftReadiness::flat).map(one -> Stream.concat(Stream.of(one.name()),
+                        one.attributes().stream().map(set -> set.name() + "=" + set.value())).toList())
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Element> flat(Element element) {
+        return Stream.concat(Stream.of(element), element.children().stream().flatMap(DraftReadiness::flat));
+    }
+
+    private DraftTest probe(DraftProbe.Request request) {
+        try {
+            return new DraftTest(node, List.of(), "", new PredictorProcess(paths, PredictorProcess.PATIENT,
+                    AGENTS_LIMIT, Wording.QUORATE).probe(request), false);
+        } catch (IOException failed) {
+            return DraftTest.none(node, "its probes have no result (" + failed.getMessage() + ")");
+        }
     }
 
     private DraftTest compare(ClusterConfig active, ClusterConfig draft) throws IOException, InterruptedException {
@@ -32,7 +72,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 .collect(Collectors.toSet());
         return new DraftTest(node, faults(Inspection.of(draft, node, paths, programs).and(asked.draft().found()))
                 .map(one -> new DraftTest.Fault(one.service(), one.line(), one.blocksStart(), !known.contains(one)))
-                .toList(), asked.draft().untested());
+                .toList(), asked.draft().untested(), List.of(), false);
     }
 
     private Stream<DraftTest.Fault> faults(Inspection found) {

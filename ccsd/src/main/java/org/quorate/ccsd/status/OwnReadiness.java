@@ -21,6 +21,7 @@ import org.quorate.api.fence.FenceRequest;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.system.Paths;
@@ -63,8 +64,8 @@ final class OwnReadiness {
         agents.prepare(config.root());
     }
 
-    DraftTest ofDraft(ClusterConfig active, ClusterConfig draft) {
-        return new DraftReadiness(paths, node, programs, agents).of(active, draft);
+    DraftTest ofDraft(Document active, ClusterConfig draft, byte[] document) {
+        return new DraftReadiness(paths, node, programs, agents).of(active, draft, document);
     }
 
     /** The next query gets the answers, or learns that they are late. */

@@ -189,7 +189,7 @@ public final class StatusQueries {
     /** This node's part of that. */
     public InternalReply.DraftTests testOwnDraft(InternalRequest.TestDraft request) {
         return new InternalReply.DraftTests(List.of(ClusterConfig.read(request.document()).toStart().config()
-                .map(draft -> own.ofDraft(active.get().config(), draft))
+                .map(draft -> own.ofDraft(active.get(), draft, request.document()))
                 .orElse(DraftTest.none(self, "the draft has errors"))));
     }
 
@@ -197,8 +197,8 @@ public final class StatusQueries {
         try {
             return ((InternalReply.DraftTests) peers.ask(node, request, limit)).members();
         } catch (RefusedException refused) {
-            return refused.refused().code().equals(InternalProtocol.UNKNOWN.code()) ? List.of()
-                    : List.of(DraftTest.none(node, refused.getMessage()));
+            return List.of(refused.refused().code().equals(InternalProtocol.UNKNOWN.code())
+                    ? DraftTest.ofOldRelease(node) : DraftTest.none(node, refused.getMessage()));
         }
     }
 

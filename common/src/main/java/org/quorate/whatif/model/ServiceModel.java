@@ -13,6 +13,7 @@ import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Preview;
+import org.quorate.wire.internal.DraftProbe;
 
 /** rgmanager's decisions, applied to clusters that are only supposed. */
 public interface ServiceModel {
@@ -23,18 +24,19 @@ public interface ServiceModel {
      * @param draft    is applied first
      * @param lacking  by service, the nodes that lack something that it needs
      * @param lackingForDraft the same by the definitions of the draft, as far as it was tested
+     * @param probes   of the resources that the draft adds
      */
     record Origin(ClusterConfig config, Optional<RgReply.Snapshot> snapshot, Optional<ClusterConfig> draft,
-            Map<String, List<String>> lacking, Map<String, List<String>> lackingForDraft) {
+            Map<String, List<String>> lacking, Map<String, List<String>> lackingForDraft, List<DraftProbe> probes) {
         /** One without a tested draft. */
         public Origin(ClusterConfig config, Optional<RgReply.Snapshot> snapshot, Optional<ClusterConfig> draft,
                 Map<String, List<String>> lacking) {
-            this(config, snapshot, draft, lacking, Map.of());
+            this(config, snapshot, draft, lacking, Map.of(), List.of());
         }
 
         /** The same with the results of the draft's tests. */
-        public Origin tested(Map<String, List<String>> found) {
-            return new Origin(config, snapshot, draft, lacking, found);
+        public Origin tested(Plan plan) {
+            return new Origin(config, snapshot, draft, lacking, plan.lacking(), plan.probes());
         }
     }
 
@@ -43,6 +45,10 @@ public interface ServiceModel {
 
     /** The outcomes of any loss, by the agents that are installed below these paths. Any thread may ask. */
     Function<Loss, List<Outcome>> from(Origin origin, Paths paths) throws IOException, InterruptedException;
+
+    /** Probes on this machine, which is the named node, the resources that a draft adds. */
+    List<DraftProbe> probe(String node, ClusterConfig active, ClusterConfig draft, Paths paths)
+            throws IOException, InterruptedException;
 
     /** The effect of the origin's draft, and then of these orders. It has no votes. */
     Preview effect(Origin origin, List<Plan.Step> orders, Paths paths) throws IOException, InterruptedException;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Forecast;
 import org.quorate.whatif.NodePlan;
@@ -19,6 +20,7 @@ import org.quorate.whatif.Question;
 import org.quorate.whatif.Risks;
 import org.quorate.whatif.model.QuorumModel;
 import org.quorate.whatif.model.ServiceModel;
+import org.quorate.wire.internal.DraftProbe;
 
 /** {@code what-if SECONDS [MODE]}: the other end of {@link PredictorProcess}. SECONDS is each daemon's time. */
 public final class Predictor {
@@ -37,6 +39,7 @@ public final class Predictor {
             var reader = new ObservationReader(Paths.ofSystem(), Duration.ofSeconds(Long.parseLong(args[0])));
             System.out.println(PredictorProcess.encode(switch (args.length == 1 ? "" : args[1]) {
                 case PredictorProcess.PLAN -> preview(input(Plan.class), reader);
+                case PredictorProcess.PROBE -> probe(input(DraftProbe.Request.class));
                 case PredictorProcess.RISKS -> risks(reader);
                 case PredictorProcess.NODES -> new NodePredictor(reader, provided(QuorumModel.class),
                         provided(ServiceModel.class)).preview(input(NodePlan.class));
@@ -93,7 +96,7 @@ public final class Predictor {
 
     static Preview preview(Plan plan, ObservationReader reader) throws IOException, InterruptedException {
         var seen = reader.read(plan);
-        var origin = seen.origin().tested(plan.lacking());
+        var origin = seen.origin().tested(plan);
         var votes = origin.draft().flatMap(next -> provided(QuorumModel.class)
                 .running(origin.config(), seen.status().orElseThrow(), seen.records()).proposed(next))
                 .stream().toList();
@@ -106,10 +109,16 @@ public final class Predictor {
         try {
             var effect = provided(ServiceModel.class).effect(origin, orders.toList(), Paths.ofSystem());
             return new Preview(votes, effect.services(), effect.remarks(), effect.unknown(), effect.pauses(),
-                    effect.fails(), effect.postponed());
+                    effect.fails(), effect.postponed(), effect.strays());
         } catch (IOException unreadable) {
             return new Preview(votes, List.of(), List.of(), unreadable.getMessage());
         }
+    }
+
+    private static DraftProbe.Results probe(DraftProbe.Request request) throws IOException, InterruptedException {
+        return new DraftProbe.Results(provided(ServiceModel.class).probe(request.node(),
+                ClusterConfig.read(request.active()).toStart().orRefuse("cluster.conf"),
+                ClusterConfig.read(request.draft()).toStart().orRefuse("the draft"), Paths.ofSystem()));
     }
 
     private static <T> T provided(Class<T> model) {

@@ -6,8 +6,9 @@ import java.util.List;
  * The result of one member's readiness tests for a cluster.conf that is not in force.
  *
  * @param untested why some tests have no result; else empty
+ * @param tooOld   whether the member runs release 0.4.0, which tests no draft
  */
-public record DraftTest(String node, List<Fault> faults, String untested) {
+public record DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld) {
     /**
      * Something that the verdict would warn of.
      *
@@ -20,10 +21,16 @@ public record DraftTest(String node, List<Fault> faults, String untested) {
 
     public DraftTest {
         faults = List.copyOf(faults);
+        probes = List.copyOf(probes);
     }
 
     /** A member that has tested nothing. */
     public static DraftTest none(String node, String why) {
-        return new DraftTest(node, List.of(), why);
+        return new DraftTest(node, List.of(), why, List.of(), false);
+    }
+
+    /** A member that does not know the request. */
+    public static DraftTest ofOldRelease(String node) {
+        return new DraftTest(node, List.of(), "", List.of(), true);
     }
 }

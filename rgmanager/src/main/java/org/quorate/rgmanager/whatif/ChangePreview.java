@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
@@ -15,8 +16,11 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.CheckConfig;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
@@ -24,6 +28,8 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.whatif.Supervision;
+import org.quorate.wire.internal.DraftProbe;
+import org.quorate.wire.internal.Sighting;
 
 /** The effect of an update or of orders on each service. The cores carry them out in a rehearsal. */
 public final class ChangePreview {
@@ -40,6 +46,7 @@ public final class ChangePreview {
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
     private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
+    private final SequencedSet<String> strays = new LinkedHashSet<>();
     private boolean fails;
     /** How the start of a rehearsal has differed from the real records. */
     private Optional<String> falseStart = Optional.empty();
@@ -73,6 +80,13 @@ public final class ChangePreview {
         return of(running, state, kept, draft, orders, new KnownFailures(lacking));
     }
 
+    /** Rehearses an update whose new resources the members have probed. */
+    public static Preview of(ServiceConfiguration running, ManagerSnapshot state, ServiceConfiguration draft,
+            List<DraftProbe> probes) {
+        return of(running, state, OldDefinitions.NONE, Optional.of(draft), List.of(),
+                new KnownFailures(Map.of(), Map.of(), probes));
+    }
+
     static Preview of(ServiceConfiguration running, ManagerSnapshot state, OldDefinitions kept,
             Optional<ServiceConfiguration> draft, List<Plan.Step> orders, KnownFailures known) {
         for (var unit : state.outdated().entrySet()) {
@@ -96,7 +110,8 @@ public final class ChangePreview {
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
                 runs.getFirst().ofAbandoned(preview.state)).toList(), List.copyOf(preview.remarks), "",
-                List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed));
+                List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed),
+                List.copyOf(preview.strays));
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -138,6 +153,7 @@ public final class ChangePreview {
         if (updates) {
             cluster.update(next);
             postponed.addAll(new PostponedChanges(old, kept, cluster).all());
+            noteSightings(cluster);
         }
         if (!orders.isEmpty()) {
             var earlier = Pauses.in(cluster);
@@ -150,6 +166,23 @@ public final class ChangePreview {
         }
         return new RehearsedChanges(old, this::causesOf, failures, before,
                 state.sightings().toList(), cluster);
+    }
+
+    /** What the update's probes have found holds up a start, unless nothing is to start there yet. */
+    private void noteSightings(Rehearsal cluster) {
+        if (failures.probes().isEmpty()) {
+            return;
+        }
+        var end = cluster.snapshot();
+        var known = state.sightings().collect(Collectors.toSet());
+        var idle = end.records().stream().map(VersionedRecord::record)
+                .filter(record -> record.frozen() || record.is(ServiceState.DISABLED)).map(ServiceRecord::name)
+                .collect(Collectors.toSet());
+        end.sightings().filter(seen -> !known.contains(seen) && !seen.is(Sighting.Kind.START_FAILED)).forEach(seen -> {
+            boolean blocks = (seen.kind().isStray() || seen.is(Sighting.Kind.HUNG))
+                    && !idle.contains(seen.service()) && !cluster.isHandsOff(seen.node());
+            (blocks ? strays : remarks).add(seen.words(next.nameOf(seen.node())));
+        });
     }
 
     /** A service is compared by the definition that it, or one of its instances, runs by. */
@@ -191,7 +224,7 @@ public final class ChangePreview {
         int node = configuration.nodes().entrySet().stream().filter(one -> one.getValue().equals(step.node()))
                 .mapToInt(Map.Entry::getKey).findFirst().orElse(0);
         return switch (step.message(node)) {
-            case Plan.Message.Request(var act) -> new ServicesEvent.Asked(0, act);
+            case Plan.Message.Request(var request) -> new ServicesEvent.Asked(0, request);
             case Plan.Message.Order(var order) -> new ServicesEvent.Ordered(0, order);
         };
     }

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.whatif;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
 import org.quorate.rgmanager.agent.OcfAgents;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.system.Paths;
@@ -25,6 +27,7 @@ import org.quorate.whatif.Preview;
 import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftProbe;
 
 /** Predictions by the metadata of this machine's agents. */
 public final class InstalledServiceModel implements ServiceModel {
@@ -48,7 +51,7 @@ public final class InstalledServiceModel implements ServiceModel {
         var rules = rules(origin, history, paths);
         return ChangePreview.of(ServiceConfiguration.read(origin.config(), rules), state, old(state, history, rules),
                 origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), orders,
-                new KnownFailures(origin.lacking(), origin.lackingForDraft()));
+                new KnownFailures(origin.lacking(), origin.lackingForDraft(), origin.probes()));
     }
 
     @Override
@@ -62,6 +65,14 @@ public final class InstalledServiceModel implements ServiceModel {
                         .of(plan.starting(), votes)
                 : new NodePreview(running, state, old(state, history, rules), origin.lacking())
                         .of(plan, origin.draft().map(draft -> ServiceConfiguration.read(draft, rules)), votes);
+    }
+
+    @Override
+    public List<DraftProbe> probe(String node, ClusterConfig active, ClusterConfig draft, Paths paths)
+            throws IOException, InterruptedException {
+        var rules = rules(new Origin(active, Optional.empty(), Optional.of(draft), Map.of()), List.of(), paths);
+        return new DraftProber(node, paths.agentFolder()).probe(
+                new AddedResources(ServiceConfiguration.read(active, rules), ServiceConfiguration.read(draft, rules)));
     }
 
     private static ManagerSnapshot state(Origin origin) throws IOException {

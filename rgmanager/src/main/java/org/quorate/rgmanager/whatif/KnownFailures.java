@@ -9,16 +9,18 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.whatif.Remark;
+import org.quorate.wire.internal.DraftProbe;
 
 /**
  * The starts that the members' probes expect to fail.
  *
  * @param lacking by service, the names of the nodes that lack something that it needs
  * @param ofDraft the same by the definitions of a draft
+ * @param probes  what they have found of the resources that the draft adds
  */
-record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>> ofDraft) {
+record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>> ofDraft, List<DraftProbe> probes) {
     KnownFailures(Map<String, List<String>> lacking) {
-        this(lacking, Map.of());
+        this(lacking, Map.of(), List.of());
     }
 
     /** Of the services that a draft changes, only its own tests count, since it may be their repair. */
@@ -26,7 +28,7 @@ record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>
         var left = new TreeMap<>(lacking);
         changed.forEach(service -> left.remove(service.text()));
         left.putAll(ofDraft);
-        return new KnownFailures(left, ofDraft);
+        return new KnownFailures(left, ofDraft, probes);
     }
 
     /** The services of which a draft changes a resource. */
@@ -36,6 +38,8 @@ record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>
     }
 
     void plantIn(Rehearsal cluster) {
+        cluster.configuration().nodes().forEach((id, name) -> probes.stream().filter(one -> one.node().equals(name))
+                .forEach(one -> cluster.probes().add(id, one)));
         cluster.configuration().nodes().forEach((id, name) -> lacking.forEach((service, nodes) -> {
             if (nodes.contains(name)) {
                 cluster.agents().fail(id, service);

@@ -81,7 +81,7 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
     }
 
     private static Preview failure(List<String> reasons) {
-        return new Preview(List.of(), List.of(), reasons, "", List.of(), true, List.of());
+        return new Preview(List.of(), List.of(), reasons, "", List.of(), true, List.of(), List.of());
     }
 
     /** Why a unit keeps the daemons of its node from stopping, and what to do. */

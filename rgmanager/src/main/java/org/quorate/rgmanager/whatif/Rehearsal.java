@@ -32,6 +32,7 @@ import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -57,6 +58,7 @@ final class Rehearsal {
     private final StandInMembership membership;
     private final StandInLocks locks;
     private final StandInAgents agents;
+    private final StandInProbes probes;
     private final StandInReaders readers;
     /** The services and instances that rgmanager left running when it ended, with their nodes. */
     private final SortedMap<ServiceName, Integer> leftByDaemons = new TreeMap<>();
@@ -89,6 +91,7 @@ final class Rehearsal {
         membership = new StandInMembership(state);
         locks = new StandInLocks(() -> membership.hasVictims() && timing.isMasteredByVictim());
         agents = new StandInAgents(state);
+        probes = new StandInProbes(state);
         readers = StandInReaders.of(configuration, state);
         start.records().stream().map(VersionedRecord::record).filter(record -> record.holder() != 0)
                 .filter(record -> membership.isMember(record.holder()) || state.victims().contains(record.holder()))
@@ -320,6 +323,10 @@ final class Rehearsal {
         return agents;
     }
 
+    StandInProbes probes() {
+        return probes;
+    }
+
     StandInMembership membership() {
         return membership;
     }
@@ -386,6 +393,8 @@ final class Rehearsal {
                 soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
             case ServicesEffect.TryArrival(var vm, long number) ->
                 soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
+            case ServicesEffect.RunTheAgent call when !Probes.serviceOf(call.service()).equals(call.service()) ->
+                probe(node, call);
             case ServicesEffect.RunTheAgent call -> time.after(timing.agent(), () -> tell(node,
                     new ServicesEvent.AgentEnded(call.service(), call.agent().node(),
                             agents.run(node, call, configuration))));
@@ -409,6 +418,15 @@ final class Rehearsal {
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
                     ServicesEffect.End _ -> { /* no core waits for these */ }
         }
+    }
+
+    /** Probes write no record, so thousands of them must end within one {@link #REST}. */
+    private void probe(int node, ServicesEffect.RunTheAgent call) {
+        var answer = probes.answer(node, call);
+        if (answer.exitCode() == 0) {
+            agents.found(node, call);
+        }
+        time.after(Duration.ZERO, () -> tell(node, answer));
     }
 
     private void broadcast(long epoch, int from, GroupMessage message) {

@@ -45,6 +45,7 @@ final class RehearsedChanges {
     private final Map<ServiceName, List<Call>> calls;
     private final Map<ServiceName, List<Rehearsal.Transition>> transitions;
     private final Set<ServiceName> frozen;
+    private final StandInAgents agents;
     /** The whole copies that ran outside the cluster's control at the beginning. */
     private final List<Sighting> copies;
     /** The services that their owners had ceased to run by then. */
@@ -60,6 +61,7 @@ final class RehearsedChanges {
         this.before = before;
         now = ended.configuration();
         after = Position.allIn(ended);
+        agents = ended.agents();
         whyStopped = ended.whyStopped();
         calls = ended.agents().calls().stream().collect(Collectors.groupingBy(call -> serviceOf(call.unit())));
         transitions = ended.transitions().stream().collect(Collectors.groupingBy(one -> serviceOf(one.unit())));
@@ -83,7 +85,9 @@ final class RehearsedChanges {
         var resources = resources(service);
         BiFunction<Kind, String, ServiceChange> change =
                 (kind, why) -> new ServiceChange(service, kind, was.node(), why, resources);
-        if (!old.has(service)) {
+        if (!old.has(service) && end.runs() && agents.runsAsFound(end.node(), service)) {
+            return change.apply(Kind.ADDED, adoption(owners));
+        } else if (!old.has(service)) {
             return change.apply(Kind.ADDED, end.runs() ? "it starts where its policy allows"
                     : !end.isDisabled() ? whyDown(service)
                     : now.policy(service).autostart() ? "an order keeps it stopped" : "its autostart is off");
@@ -96,7 +100,7 @@ final class RehearsedChanges {
                 && owners.equals(List.of(now.nameOf(seen.node())))) && !was.owner().equals(end.owner())) {
             // The old owner's stop interrupts something only if it still runs the service.
             return new ServiceChange(service, Kind.RESTARTED, vacated.contains(service) ? 0 : was.node(),
-                    "it is adopted" + on(owners) + ", where it runs already", List.of());
+                    adoption(owners), List.of());
         } else if (was.node() == 0) {
             return end.runs() ? change.apply(Kind.RESTARTED, "it starts" + on(owners) + detour(service))
                     : idle(service);
@@ -123,6 +127,10 @@ final class RehearsedChanges {
         return transitions.getOrDefault(service, List.of()).stream().filter(one -> one.unit().equals(service))
                 .dropWhile(Rehearsal.Transition::stops).anyMatch(Rehearsal.Transition::stops)
                 ? ", after an earlier start and stop" : "";
+    }
+
+    private static String adoption(List<String> owners) {
+        return "it is adopted" + on(owners) + ", where it runs already";
     }
 
     private static String on(List<String> nodes) {

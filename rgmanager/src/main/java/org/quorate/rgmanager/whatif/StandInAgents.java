@@ -1,8 +1,10 @@
 package org.quorate.rgmanager.whatif;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -12,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
@@ -28,6 +31,8 @@ final class StandInAgents {
 
     /** The uses of resources that run, by their paths. Each use of a shared resource has calls of its own. */
     private final Set<Located> uses = new HashSet<>();
+    /** The uses that a probe has found active, and that no call has started or stopped since, with their services. */
+    private final Map<Located, ServiceName> found = new HashMap<>();
     /** The calls since {@link #forgetCalls} that changed something, in their order. */
     private final List<Call> calls = new ArrayList<>();
 
@@ -87,12 +92,24 @@ final class StandInAgents {
                 .add(new Located(node, use.resource().fullName())));
     }
 
+    /** A probe has found its resource active. */
+    void found(int node, ServicesEffect.RunTheAgent probe) {
+        found.put(new Located(node, probe.agent().node()), Probes.serviceOf(probe.service()));
+        running.add(new Located(node, probe.agent().type() + ":" + probe.agent().name()));
+    }
+
+    /** Whether something of a service still runs on a node as a probe has found it. */
+    boolean runsAsFound(int node, ServiceName service) {
+        return found.entrySet().stream().anyMatch(one -> one.getKey().node() == node && one.getValue().equals(service));
+    }
+
     /** The exit code of a call. */
     int run(int node, ServicesEffect.RunTheAgent call, ServiceConfiguration configuration) {
         var agent = call.agent();
         var resource = new Located(node, agent.type() + ":" + agent.name());
         var use = new Located(node, agent.node());
         Consumer<ResourceChange.Deed> note = deed -> {
+            found.remove(use);
             if (deed == ResourceChange.Deed.START) {
                 uses.add(use);
             }

@@ -30,6 +30,7 @@ import org.quorate.time.Moment;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.wire.Cbor;
+import org.quorate.wire.internal.DraftProbe;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
 final class ServiceWorld {
@@ -123,6 +124,10 @@ final class ServiceWorld {
         var history = state.outdated().values().stream().map(world::configuration).toList();
         return world.wording.all(Preview.class, ChangePreview.of(world.configuration(), state,
                 OldDefinitions.of(state, history), next, orders, lacking));
+    }
+
+    Preview preview(ServiceConfiguration next, List<DraftProbe> probes) {
+        return ChangePreview.of(world.configuration(), snapshotIn(ask(new RgRequest.SnapshotQuery())), next, probes);
     }
 
     static ManagerSnapshot snapshotIn(RgReply reply) {

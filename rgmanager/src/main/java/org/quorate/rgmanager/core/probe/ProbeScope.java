@@ -18,6 +18,10 @@ import org.quorate.wire.internal.Sighting;
 record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName service, ProbePurpose purpose) {
     /** The resources that only one node may have. Several nodes may run what cluster.conf gives to several services. */
     Stream<TreeNode> unshared() {
+        return unshared(by, service);
+    }
+
+    static Stream<TreeNode> unshared(ServiceConfiguration by, ServiceName service) {
         return by.root(service).stream().flatMap(TreeNode::subtree)
                 .filter(use -> !by.partsOf(use.path()).stream().allMatch(by::isShared));
     }

@@ -39,7 +39,7 @@ public final class Probes {
     private int probedVersion;
     /** The id of this manager's latest round; only grows. */
     private long ids;
-    /** Whether agents are asked at all; false only in a rehearsal, which keeps the sightings that it began with. */
+    /** False only in a rehearsal, which keeps the sightings that it began with, and probes only for an update. */
     private boolean looks = true;
 
     public Probes(CoreContext context, Workers workers, AttributeWrites writes) {
@@ -76,7 +76,8 @@ public final class Probes {
     }
 
     private void ask(GroupMessage.Probe request, Runnable then) {
-        if (looks && rounds.arePossible() && !request.services().isEmpty()) {
+        if ((looks || request.purpose() == ProbePurpose.UPDATE) && rounds.arePossible()
+                && !request.services().isEmpty()) {
             rounds.ask(request, then);
         } else {
             then.run();
@@ -100,9 +101,8 @@ public final class Probes {
     /** Runs {@code then} once all members have probed what a configuration adds. The old one stays in use meanwhile. */
     public void beforeUpdate(ServiceConfiguration next, Runnable then) {
         prober.offered(next);
-        var old = context.configuration();
-        var growing = next.declared().stream().filter(service -> next.version() > probedVersion
-                && !old.parts(service).containsAll(next.parts(service))).toList();
+        List<ServiceName> growing = next.version() <= probedVersion ? List.of()
+                : new AddedResources(context.configuration(), next).services().toList();
         ask(new GroupMessage.Probe(0, 0, ProbePurpose.UPDATE, next.version(), growing), () -> {
             probedVersion = Math.max(probedVersion, next.version());
             then.run();

@@ -27,7 +27,7 @@ record Reading(TreeNode use, String object, State state, String output) {
         return PartNames.of(use).stream().map(Part::name).collect(Collectors.joining(" "));
     }
 
-    private static State stateOf(TreeNode use, int code) {
+    static State stateOf(TreeNode use, int code) {
         var rule = use.resource().rule();
         if (rule.api().meaning("status", code) == 0) {
             return State.ACTIVE;

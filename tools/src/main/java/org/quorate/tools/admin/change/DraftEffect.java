@@ -39,7 +39,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
         var tested = faults.added().isEmpty() ? new Effect(lacks, List.of(), List.of()).and(faults.effect(_ -> false))
                 : faults.effect(disabledIn(next)::contains);
 
-        var plan = new Plan(draft, steps, faults.lacking());
+        var plan = new Plan(draft, steps, faults.lacking(), faults.probes());
         // A regular probe may find something while the prediction runs, so this is read before it.
         var seen = sightings();
         var predicted = predict(plan);

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
@@ -42,6 +43,12 @@ record DraftFaults(List<DraftTest> members) {
         return nodes;
     }
 
+    /** The findings about the new resources. Beside a member of release 0.4.0, rgmanager would not look for them. */
+    List<DraftProbe> probes() {
+        return members.stream().anyMatch(DraftTest::tooOld) ? List.of()
+                : members.stream().flatMap(member -> member.probes().stream()).toList();
+    }
+
     /** The faults that the draft brings. */
     List<DraftTest.Fault> added() {
         return members.stream().flatMap(member -> member.faults().stream()).filter(DraftTest.Fault::isNew).toList();
@@ -54,7 +61,9 @@ record DraftFaults(List<DraftTest> members) {
                 Collectors.mapping(DraftTest.Fault::line, Collectors.toCollection(LinkedHashSet::new))));
         var untested = members.stream().filter(member -> !member.untested().isEmpty())
                 .map(member -> member.node() + " has not tested the change: " + member.untested());
-        return new Effect(harmless.get(true).stream().map(line -> "Warning: " + line).toList(), List.of(),
-                Stream.concat(harmless.get(false).stream(), untested).toList());
+        var tooOld = members.stream().filter(DraftTest::tooOld)
+                .map(member -> member.node() + " has an older release, which cannot test the change");
+        return new Effect(Stream.concat(harmless.get(true).stream(), tooOld).map(line -> "Warning: " + line).toList(),
+                List.of(), Stream.concat(harmless.get(false).stream(), untested).toList());
     }
 }

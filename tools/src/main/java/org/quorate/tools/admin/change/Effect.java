@@ -63,7 +63,8 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 .stream().map(change -> new Service(change.service().text(), change.interrupts(),
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
-                .filter(service -> !service.lines().isEmpty()).toList(), abandoning(preview), preview.fails());
+                .filter(service -> !service.lines().isEmpty()).toList(),
+                Stream.concat(abandoning(preview).stream(), preview.strays().stream()).toList(), preview.fails());
     }
 
     private static List<String> abandoning(Preview preview) {

@@ -2,8 +2,10 @@ package org.quorate.tools.admin.change;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Optional;
 import org.quorate.api.rgmanager.OrderClient;
+import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceOrder;
@@ -14,6 +16,8 @@ import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.service.ServiceCall;
 import org.quorate.tools.service.ServiceWait;
 import org.quorate.whatif.Plan;
+import org.quorate.wire.FrameClient;
+import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
@@ -31,8 +35,12 @@ public record Orders(Paths paths, ClusterConfig config) {
      */
     public Optional<String> take(Plan.Step step, PrintWriter progress) throws IOException {
         switch (step.message(config.node(step.node()).map(NodeConfig::id).orElse(0))) {
-            case Plan.Message.Request(var act) -> {
+            case Plan.Message.Request(RgRequest.Act act) -> {
                 return config.node(ask(act, progress).owner()).map(NodeConfig::name);
+            }
+            case Plan.Message.Request(var request) -> {
+                tell(request);
+                return Optional.empty();
             }
             case Plan.Message.Order(ServiceOrder.Lasting(var act)) -> {
                 return config.node(ask(act, progress).owner()).map(NodeConfig::name);
@@ -41,6 +49,20 @@ public record Orders(Paths paths, ClusterConfig config) {
                 give(order, progress);
                 return Optional.empty();
             }
+        }
+    }
+
+    /** Makes a request that is about no service. */
+    private void tell(RgRequest request) throws IOException {
+        RgReply reply;
+        try (var rgmanager = FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL,
+                Hello.of(ActiveConfig.PROGRAM), FrameClient.Listener.none())) {
+            reply = rgmanager.call(request, Duration.ofMinutes(1));
+        } catch (IOException | RefusedException missing) {
+            throw silent(missing);
+        }
+        if (reply instanceof RgReply.Ended ended) {
+            succeeded(ended);
         }
     }
 

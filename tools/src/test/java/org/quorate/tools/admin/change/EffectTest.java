@@ -26,7 +26,8 @@ class EffectTest {
         var preview = new Preview(List.of(), List.of(untouched(WEB), untouched(ServiceName.parse("other"))), List.of(),
                 "", List.of(new Supervision(WEB, Supervision.Part.SERVICE, "", true),
                         new Supervision(WEB, Supervision.Part.INSTANCE, "n1", true),
-                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false, List.of());
+                        new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false, List.of(),
+                List.of());
 
         var effect = Effect.of(preview, config);
 
@@ -55,7 +56,7 @@ class EffectTest {
         var removed = new ServiceChange(ServiceName.parse("old"), ServiceChange.Kind.ABANDONED, 1, "", List.of());
         var effect = Effect.of(new Preview(List.of(), List.of(removed), List.of(), "", List.of(), false, List.of(
                 new Preview.Postponed(WEB, "", List.of("script:app")),
-                new Preview.Postponed(ServiceName.parse("db"), "n1", List.of()))), config);
+                new Preview.Postponed(ServiceName.parse("db"), "n1", List.of())), List.of()), config);
 
         assertThat(effect.objections()).map(line -> line.split(" would ", -1)[0])
                 .containsExactly("service:old", "script:app of service:web");

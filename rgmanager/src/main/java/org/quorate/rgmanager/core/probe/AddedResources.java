@@ -1,0 +1,24 @@
+package org.quorate.rgmanager.core.probe;
+
+import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.tree.TreeNode;
+
+/** The resources that an update brings under the cluster's control, and that the members therefore probe. */
+public record AddedResources(ServiceConfiguration old, ServiceConfiguration next) {
+    /** The services that get such a resource. */
+    Stream<ServiceName> services() {
+        return next.declared().stream().filter(service -> !old.parts(service).containsAll(next.parts(service)));
+    }
+
+    public Stream<TreeNode> all() {
+        return services().flatMap(service -> ProbeScope.unshared(next, service)
+                .filter(use -> !old.parts(service).containsAll(next.partsOf(use.path()))));
+    }
+
+    /** Whether a probe's exit code says that the resource does not run. */
+    public static boolean isInactive(TreeNode use, int exitCode) {
+        return Reading.stateOf(use, exitCode) == Reading.State.INACTIVE;
+    }
+}
