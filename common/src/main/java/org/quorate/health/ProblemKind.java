@@ -44,8 +44,8 @@ public enum ProblemKind {
             "The service starts on no other node meanwhile. When your work is done, stop or unmount it on {1}."),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It may still be running on {1}, where its stop failed: remove the cause, run quorate service stop {0},"
-                    + " then start it. If the stop keeps failing, stop it by hand there, and confirm that (clusvcadm"
-                    + " -d {0} --stopped).", "service stop {0}"),
+                    + " then start it. If the stop keeps failing, stop it by hand there, and confirm that (quorate"
+                    + " service stop {0} --stopped).", "service stop {0}"),
     SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
     SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
             "Remove the cause, then run quorate service start {0}. If it is to stay down, run quorate service stop"
@@ -54,7 +54,8 @@ public enum ProblemKind {
             "Remove the cause, then run quorate service start {0}.", "service start {0}"),
     NO_PRIMARY(Severity.CRITICAL, "{0} has no primary",
             "quorate service why {0} says why no replica is promoted."),
-    LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you unlock them."),
+    LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you run quorate service unlock.",
+            "service unlock"),
     HANDS_OFF(Severity.WARNING, "{0} is paused",
             "Its services are not checked, and do not fail over. When the work is done, run quorate resume {0}.",
             "resume {0}"),
@@ -154,7 +155,8 @@ public enum ProblemKind {
             "The service cannot start there. Check the cable and the switch port, and that an interface is up in the"
                     + " address's network."),
     NO_FAILOVER(Severity.WARNING, "{0} would not come back if {1} failed",
-            "Make room for it on another node, or relax its rules. quorate check --if-down {1} shows the whole"
+            "Repair another node for it, make room there, or relax its rules."
+                    + " quorate check --if-down {1} shows the whole"
                     + " effect."),
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),

@@ -18,7 +18,7 @@ public enum Remedy {
             + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
             + " itself."),
-    UNLOCK("Starts are locked. Unlock them (clusvcadm -u), and it starts by itself."),
+    UNLOCK("Starts are locked. Run quorate service unlock, and it starts by itself.", "service unlock"),
     UNFREEZE("It is paused, so nothing starts it. Run quorate service resume {0}.", "service resume {0}"),
     RESUME_NODE("It is left alone while {1} is paused. When the work is done, run quorate resume {1}.", "resume {1}"),
     RESUME_FENCED("{1} was paused, and has been fenced since. Run quorate resume {1} to release its services.",
@@ -26,7 +26,7 @@ public enum Remedy {
     RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run quorate start {1} and quorate"
             + " resume {1}, or make sure that it is off and run quorate resume {1} --off."),
     REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing,"
-            + " stop it by hand on {1}, and confirm that (clusvcadm -d {0} --stopped).", "service stop {0}"),
+            + " stop it by hand on {1}, and confirm that (quorate service stop {0} --stopped).", "service stop {0}"),
     AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner.", "service clear {0} {1}"),
     STOP_OR_ADOPT("Stop or demote it on {1}. If the service is stopped or paused, and only {1} runs it, starting or"
             + " resuming the service adopts it there instead, as far as its rules allow."),

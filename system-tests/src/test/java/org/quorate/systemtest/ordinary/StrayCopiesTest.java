@@ -18,7 +18,7 @@ import org.quorate.systemtest.kit.LoopDevice;
 @Tag("installed")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StrayCopiesTest extends OneCluster {
-    /** Each link to /etc/program is a program of its own. /run/NAME.broken makes its start fail. */
+    /** Each link to /etc/program is a program of its own. /run/NAME.broken fails its start, and .stuck its stop. */
     private static final String PREPARE = """
             mkdir -p /run/restore /run/data /usr/lib/ocf/resource.d/test
             cat > /etc/program <<'END'
@@ -26,7 +26,7 @@ class StrayCopiesTest extends OneCluster {
             me=/run/${0##*/}
             case $1 in
                 start) [ ! -e $me.broken ] && echo start >> $me.calls && : > $me ;;
-                stop) [ ! -e $me ] || { echo stop >> $me.calls; rm $me; } ;;
+                stop) [ ! -e $me.stuck ] || exit 1; [ ! -e $me ] || { echo stop >> $me.calls; rm $me; } ;;
                 *) [ ! -e $me.hangs ] || exec tail -f /dev/null; [ -e $me ] || [ $me = /run/careless ] ;;
             esac
             END
@@ -100,6 +100,10 @@ class StrayCopiesTest extends OneCluster {
         try (var disk = LoopDevice.create(folder.resolve("disk"))) {
             String mounted = "grep -q '^" + disk.path() + " ' /proc/mounts";
             on(1, "mkfs.ext4 -q " + disk.path());
+            on(3, "mount " + disk.path() + " /run/restore");
+            assertThat(exits(4, "quorate service add new fs name=data mountpoint=/run/data device=" + disk.path()))
+                    .contains("fs:data is in use on node3");
+            on(3, "umount /run/restore");
             configure(service("files", "domain='pair'").replace("<script",
                     "<fs name='data' device='" + disk.path() + "' mountpoint='/run/data' fstype='ext4'/><script"));
             exits(0, "clusvcadm -d files");
@@ -139,6 +143,22 @@ class StrayCopiesTest extends OneCluster {
         assertThat(nodesWhere("grep -q 8 /run/db")).containsExactly(1);
         assertThat(nodesWhere("test -e /run/db.stopped")).isEmpty();
         exits(0, "quorate check -t 20");
+        exits(0, "quorate service restart db --on node2");
+        assertThat(nodesWhere("test -e /run/db.stopped")).containsExactly(2);
+        exits(0, "clusvcadm -d db");
+        exits(4, "quorate service start db node3 --old-data");
+        exits(0, "quorate service start db node3 --old-data --force");
+        assertThat(nodesWhere("grep -q 8 /run/db")).containsExactly(3);
+    }
+
+    @Test
+    @Order(3)
+    @Tag("nightly")
+    void thePreviewOfANewServiceSaysThatItIsAdopted() {
+        on(3, "ln -s program /etc/running; /etc/running start");
+
+        assertThat(exits(0, "quorate service add running script file=/etc/running")).contains("adopted on node3");
+        assertUntouchedOnThird("running");
     }
 
     @Test
@@ -219,6 +239,26 @@ class StrayCopiesTest extends OneCluster {
         assertThat(exits(0, "quorate check -t 20 --if-down node3")).contains("service:c moves from node3");
         assertThat(exits(0, "quorate node drain node3 --dry-run")).contains("service:c")
                 .doesNotContain("No running service is interrupted");
+        configure("");
+    }
+
+    @Test
+    @Order(5)
+    @Tag("nightly")
+    void quorateHasTheCommandsThatItAdvises() {
+        configure(service("c", "domain='pair'"));
+        exits(0, "clusvcadm -l");
+        assertThat(exits(0, "quorate status")).contains("quorate service unlock");
+        exits(0, "quorate service unlock && clusvcadm -S | grep -i unlocked");
+        on(1, "touch /run/c.stuck");
+        exits(1, "quorate service stop c");
+        assertThat(exits(1, "quorate service stop c")).doesNotContain("clusvcadm");
+        on(1, "rm /run/c");
+        exits(4, "quorate service stop c --stopped");
+        exits(0, "quorate service stop c --stopped --force");
+        on(1, "rm /run/c.stuck");
+        exits(0, "quorate service start c node2");
+        assertThat(nodesWhere("test -e /run/c")).containsExactly(2);
         configure("");
     }
 

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.wording.Phrase;
 
 /** Whether a node may become the primary of a service, by its instance and by what the agents say of it. */
 public record Promotion(ClusterState cluster, ServiceName service) {
@@ -45,7 +46,7 @@ public record Promotion(ClusterState cluster, ServiceName service) {
             return Optional.empty();
         }
         var absent = missed.stream().filter(node -> !cluster.isOnline(node)).toList();
-        String force = "run clusvcadm -e " + service + " -m NODE --force";
+        String force = "run " + Phrase.START_WITH_OLD_DATA.mark(service, "NODE");
         String names = (absent.isEmpty() ? missed : absent).stream().map(cluster::nameOf)
                 .collect(Collectors.joining(" or "));
         return Optional.of(absent.isEmpty()

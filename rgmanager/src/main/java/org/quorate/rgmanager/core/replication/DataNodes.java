@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wording.Phrase;
 
 /**
  * The nodes that have the data of a service with a number of instances: those that had one beside the last primary.
@@ -30,8 +31,8 @@ record DataNodes(Instances instances) {
 
     String whyExcluded(int node) {
         return "the data was last on " + all().stream().map(context()::nameOf).collect(Collectors.joining(" and "))
-                + "; if it is lost, run clusvcadm -e " + instances.service() + " -m " + context().nameOf(node)
-                + " --force";
+                + "; if it is lost, run "
+                + Phrase.START_WITH_OLD_DATA.mark(instances.service(), context().nameOf(node));
     }
 
     /** The write that makes the stored value say what runs now; empty if it does. */

@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wording.Phrase;
 
 /** The primary and the instances of one service, as the records and attributes show them now. */
 record Instances(CoreContext context, ServiceName service) {
@@ -99,7 +100,7 @@ record Instances(CoreContext context, ServiceName service) {
             return obstacle.map(StartRule.Obstacle::why);
         }
         if (context.attribute(node, AttributeNames.ban(service)).isPresent()) {
-            return Optional.of("its agent has banned it; clusvcadm -c " + service + " -m " + context.nameOf(node)
+            return Optional.of("its agent has banned it; " + Phrase.REPAIR_INSTANCE.mark(service, context.nameOf(node))
                     + " lifts that");
         }
         if (primary() == 0 && new DataNodes(this).excludes(node)) {

@@ -9,6 +9,7 @@ import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.wording.Phrase;
 
 /**
  * Chooses the next step in the restart of a service's outdated instances: one replica, or at last a switchover, which
@@ -98,7 +99,8 @@ final class RollingRestart {
                 && instances.startRule(instances.service()).bar(node).isEmpty()).isEmpty()) {
             return Optional.of(new Goal(Goal.Primary.RESTARTS, List.of(primary), 0, name + ": " + WHY));
         }
-        String remedy = "; clusvcadm -R " + instances.service() + " -m " + name + " restarts the primary where it is";
+        String remedy = "; " + Phrase.RESTART_INSTANCE.mark(instances.service(), name)
+                + " restarts the primary where it is";
         if (switched) {
             return stop("the switchover has failed" + remedy, List.of(primary));
         }

@@ -61,7 +61,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     public String locked() {
         return cluster.ending() ? "rgmanager on " + cluster.nameOf(cluster.self()) + " is shutting down"
-                : "starts are locked on all members; clusvcadm -u unlocks them";
+                : "starts are locked on all members; " + Phrase.UNLOCK.mark() + " unlocks them";
     }
 
     public String notFenced(int owner) {
@@ -177,7 +177,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     String staysFailed(String why) {
         String here = cluster.nameOf(cluster.self());
         return service + " stays failed: it could not be stopped on " + here + because(why)
-                + "; make sure that its resources are stopped there, then run clusvcadm -d " + service + " --stopped";
+                + "; make sure that its resources are stopped there, then run " + Phrase.CONFIRM_STOPPED.mark(service);
     }
 
     private static String because(String why) {

@@ -89,8 +89,8 @@ class RefusalReasonsTest {
         var answer = ask(request);
         assertThat(answer.result().code()).as(answer.why()).isEqualTo(code);
         assertThat(Wording.RHCS.text(answer.why())).isEqualTo(why);
-        assertThat(Wording.QUORATE.text(answer.why())).as("quorate has no commands for -u and --stopped")
-                .doesNotContainPattern("clusvcadm (?!-u|.* --stopped)|clustat|_tool|_manual|frozen|maintenance");
+        assertThat(Wording.QUORATE.text(answer.why()))
+                .doesNotContainPattern("clusvcadm|clustat|_tool|_manual|frozen|maintenance");
     }
 
     @Test

@@ -28,6 +28,10 @@ record RemovedService(ActiveConfig active, ServiceName name, SettleWait settling
         return PlannedChange.of(active.effectOf(steps()), this::run);
     }
 
+    PlannedChange confirmStopped() throws IOException {
+        return ServiceOrders.confirming(active, name, steps().stream().map(Plan.Step::service).toList());
+    }
+
     /** rgmanager stops a removed service when its freeze ends. Instances have to stop after their primary. */
     private List<Plan.Step> steps() throws IOException {
         var standing = active.orders().standing();

@@ -12,6 +12,7 @@ import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Draft;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.Settings;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.ClockText;
@@ -21,6 +22,7 @@ import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.Seconds;
 import org.quorate.tools.service.WhyText;
+import org.quorate.whatif.Plan;
 import org.quorate.wording.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,15 +99,25 @@ public final class ServiceCommand {
 
     @Command(name = "start", description = "Start a service where its rules place it, or on the given node.")
     int start(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
-            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node)
-            throws IOException, InterruptedException {
-        return options.run(paths -> new ServiceOrders(paths, service).start(node));
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
+            @Option(names = "--old-data", description = "Promote although an absent node may have newer data.")
+            boolean oldData) throws IOException, InterruptedException {
+        return options.run(paths -> oldData ? new ServiceOrders(paths, service).startWithOldData(node)
+                : new ServiceOrders(paths, service).start(node));
     }
 
     @Command(name = "stop", description = "Stop a service until you start it, also over a power cut.")
-    int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service)
-            throws IOException, InterruptedException {
-        return unlessRemoved(options, service, paths -> new ServiceOrders(paths, service).stop());
+    int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Option(names = "--stopped", description = "Its stop keeps failing, and you have stopped it by hand.")
+            boolean byHand) throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
+            if (removed.isPresent()) {
+                return byHand ? removed.get().confirmStopped() : removed.get().stop();
+            }
+            var orders = new ServiceOrders(paths, service);
+            return byHand ? orders.confirmStopped() : orders.stop();
+        });
     }
 
     @Command(name = "move", description = "Move a service, or switch its primary over. No rule stays behind.")
@@ -117,9 +129,14 @@ public final class ServiceCommand {
 
     @Command(name = "restart", description = "Restart a service, its instances in turn, or one of its resources.")
     int restart(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
-            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
-            throws IOException, InterruptedException {
-        return options.run(paths -> new ServiceOrders(paths, service).restart(resource));
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource,
+            @Option(names = "--on", paramLabel = NODE, description = "Only this node's instance, without a switchover.")
+            Optional<String> node) throws IOException, InterruptedException {
+        if (resource.isPresent() && node.isPresent()) {
+            throw new WrongInput("give either a resource or --on");
+        }
+        return options.run(paths -> node.isPresent() ? new ServiceOrders(paths, service).restartOn(node.get())
+                : new ServiceOrders(paths, service).restart(resource));
     }
 
     @Command(name = "ban", description = "Keep a service off a node, and move it away if it runs there.")
@@ -153,8 +170,21 @@ public final class ServiceCommand {
     int resume(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
             throws IOException, InterruptedException {
-        ChangeOptions.Planner resume = paths -> new ServiceOrders(paths, service).resume(resource);
-        return resource.isPresent() ? options.run(resume) : unlessRemoved(options, service, resume);
+        return options.run(paths -> {
+            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
+            return removed.isPresent() && resource.isEmpty() ? removed.get().stop()
+                    : new ServiceOrders(paths, service).resume(resource);
+        });
+    }
+
+    @Command(name = "unlock", description = "Let services start again after 'clusvcadm -l'.")
+    int unlock(@Mixin ChangeOptions options) throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            var status = active.quorateStatus();
+            return status.servicesKnown() && !status.locked() ? PlannedChange.none("Starts are not locked.")
+                    : active.planned(List.of(new Plan.Step(Plan.Action.UNLOCK, "", "")));
+        });
     }
 
     @Command(name = "why", description = "Explain why a service runs where it does, or does not run.")
@@ -179,15 +209,6 @@ public final class ServiceCommand {
     /** The names by which these commands know the resources of a service; none if there is no such service. */
     public static List<String> resourceNames(Names names, String service) {
         return names.findService(service).map(ServiceDrafts::resourceNames).orElse(List.of());
-    }
-
-    /** All that can be done for a removed service is to stop it. */
-    private static int unlessRemoved(ChangeOptions options, String service, ChangeOptions.Planner usual)
-            throws IOException, InterruptedException {
-        return options.run(paths -> {
-            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
-            return removed.isPresent() ? removed.get().stop() : usual.plan(paths);
-        });
     }
 
     private static int edit(ChangeOptions options, String verb, String service, Edit edit)

@@ -58,6 +58,39 @@ final class ServiceOrders {
                         "service", "start", Names.shortName(name.text()));
     }
 
+    /** The administrator's word that a service whose stop keeps failing does not run. */
+    PlannedChange confirmStopped() throws IOException {
+        if (!isIn("failed") && instances().stream().noneMatch(one -> one.state().equals("failed"))) {
+            throw new WrongInput(name + " has not failed to stop; leave out '--stopped'");
+        }
+        return confirming(active, name, List.of(name.text()));
+    }
+
+    /** That word for these units of a service. */
+    static PlannedChange confirming(ActiveConfig active, ServiceName name, List<String> units) {
+        var change = active.planned(units.stream().map(one -> new Plan.Step(Plan.Action.CONFIRM_STOPPED, one, ""))
+                .toList());
+        return change.with(change.effect().meaningToStop(name.text()::equals)
+                .risking("only you can make sure that " + name + " has stopped, and it can run twice if it has not"));
+    }
+
+    /** A start that does not wait for the nodes that may have newer data. */
+    PlannedChange startWithOldData(Optional<String> node) throws IOException {
+        if (instances().isEmpty()) {
+            throw new WrongInput(name + " has no instances; leave out '--old-data'");
+        }
+        var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
+        return change.with(change.effect().risking("the data that only an absent node has would be lost"));
+    }
+
+    /** Restarts one instance, and the primary without a switchover. */
+    PlannedChange restartOn(String node) throws IOException {
+        if (instances().isEmpty()) {
+            throw new WrongInput(name + " has no instances; leave out '--on'");
+        }
+        return active.planned(List.of(step(Plan.Action.RESTART, Optional.of(node))));
+    }
+
     PlannedChange move(Optional<String> node) throws IOException {
         var change = moveOneWay(node);
         return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
@@ -94,7 +127,9 @@ final class ServiceOrders {
             return ofResource(Plan.Action.RESTART_RESOURCE, resource.get());
         }
         if (instances().isEmpty()) {
-            return active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
+            // RHCS's restart of a disabled service would try only this node.
+            return isIn("disabled") ? start(Optional.empty())
+                    : active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
         var steps = RollingRestart.steps(name.text(), status);
         if (steps.isEmpty()) {

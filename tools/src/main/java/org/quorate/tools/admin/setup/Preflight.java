@@ -106,16 +106,16 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         var existing = reading.config().orElseThrow();
         if (!plan.matches(existing)) {
             return Optional.of("describes cluster " + existing.name() + " of " + String.join(" ", existing.nodeNames())
-                    + "; give those names, or change it with ccs_tool");
+                    + "; give those names, or use 'quorate config edit'");
         } else if (fencing.isPresent() && !plan.fencesAlike(existing, fencing.get())) {
-            return Optional.of("has other fence settings; leave out the fence options, or change it with ccs_tool");
+            return Optional.of("has other fence settings; leave out the fence options, or use 'quorate config edit'");
         } else if (plan.arbiter().isPresent()
                 && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
-            return Optional.of("does not name this arbiter; leave out --arbiter, or change it with ccs_tool");
+            return Optional.of("does not name this arbiter; leave out --arbiter, or use 'quorate config edit'");
         } else if (plan.watchdog() && WatchdogConfig.of(existing).isEmpty()) {
-            return Optional.of("has no watchdog; leave out --watchdog, or add it with ccs_tool");
+            return Optional.of("has no watchdog; leave out --watchdog, or use 'quorate config edit'");
         } else if (plan.token().filter(token -> !token.equals(existing.totem().token())).isPresent()) {
-            return Optional.of("has another token timeout; leave out --token, or change it with ccs_tool");
+            return Optional.of("has another token timeout; leave out --token, or use 'quorate config edit'");
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");
         }
