@@ -9,15 +9,14 @@ export function commandOf(action: string, subject: string, target?: string) {
   const name = quoted(subject);
   const lines: Attributes = {
     lock: 'clusvcadm -l',
-    unlock: 'clusvcadm -u',
-    join: `ccs -h ${name} --start --noenable`,
+    join: `quorate start ${name}`,
     'boot-on': `ssh ${name} systemctl enable quorate.target`,
     'boot-off': `ssh ${name} systemctl disable quorate.target`,
     'daemon-start': `ssh ${quoted(target ?? '')} /etc/init.d/${name} start`,
     'daemon-stop': `ssh ${quoted(target ?? '')} /etc/init.d/${name} stop`,
     reboot: `ssh ${name} reboot`,
-    'confirm-stopped': `clusvcadm -d ${name} --stopped`,
-    'confirm-off': `fence_ack_manual ${name}`,
+    'confirm-stopped': `quorate service stop ${name} --stopped --force`,
+    'confirm-off': `quorate fence confirm ${name} --force`,
   };
   return lines[action];
 }

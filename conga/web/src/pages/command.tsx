@@ -23,11 +23,13 @@ const texts = (): Record<string, string[]> => ({
   'service clear': [t('Clear'), t('Its failures are forgotten.')],
   'service pause': [t('Pause'), t('It is not checked or recovered until you resume it.')],
   'service resume': [t('Resume'), t('It is checked and recovered again.')],
+  'service unlock': [t('Unlock starts'), t('Waiting services start.')],
   'node drain': [t('Drain'), t('Its services move away. It keeps its vote.')],
   'node resume': [t('End drain'), t('It takes services again.')],
   'node fence': [t('Fence'), t('It is cut off at once, without a shutdown.')],
   pause: [t('Pause'), t('The services keep running, but are not checked and do not fail over.')],
   resume: [t('Resume'), t('The services are checked and recovered again.')],
+  start: [t('Join')],
   stop: [t('Leave')],
   'config apply': [t('Apply')],
 });
@@ -36,7 +38,7 @@ function describe(words: string[]) {
   const length = words[0] in texts() ? 1 : 2;
   const verb = words.slice(0, length).join(' ');
   const [label, purpose] = texts()[verb] ?? [];
-  const group = words[0] === 'service' ? 'service' : verb === 'node fence' ? 'fence' : 'node';
+  const group = words[0] === 'service' && words[2] ? 'service' : verb === 'node fence' ? 'fence' : 'node';
   return { label, purpose, group, subject: words[0] === 'config' ? 'cluster.conf' : (words[length] ?? '') };
 }
 
@@ -93,6 +95,18 @@ export function Report({ of: { result, message, notes, services, needsForce } }:
       )}
     </>
   );
+}
+
+/** The prediction for a command that the console carries out itself, since it reaches the nodes without ssh. */
+export function usePrediction(command?: string[]) {
+  const { result } = useResult(
+    async () => command && send<CommandReport>('commands/preview', command),
+    command?.join(' ') ?? '',
+  );
+  const report = result instanceof Error ? undefined : result?.data;
+  const view =
+    result instanceof Error ? <Note tone="warn">{result.message}</Note> : report ? <Report of={report} /> : <Waiting />;
+  return { view: command && view, allows: !!result && report?.result !== 'failed' };
 }
 
 /** The fields of an order's choices, and the words that they add. */

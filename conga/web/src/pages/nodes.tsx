@@ -22,7 +22,7 @@ import { type Tree } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Facts, type Parent, State, Time } from '../ui/parts';
 import { Collection, Detail, isDrafted } from './collection';
-import { CommandButton } from './command';
+import { CommandButton, usePrediction } from './command';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
 import { BulkNodeActions, isPaused, NodeActions, NodeOrders, OperationButton } from './operations';
@@ -113,17 +113,21 @@ function canStopAll() {
   return !!status.node && status.nodes.every((node) => node.state !== 'member' || agents[node.name] === '');
 }
 
-const StopCluster = () => (
-  <Dialog
-    title={t('Stop all')}
-    verb={t('Stop all')}
-    danger
-    typed={clusterName.value}
-    onSubmit={() => api('POST', inCluster('/stop'))}
-  >
-    <p>{t('All services stop, then all nodes leave the cluster.')}</p>
-  </Dialog>
-);
+function StopCluster() {
+  const { view, allows } = usePrediction(['stop', '--all']);
+  return (
+    <Dialog
+      title={t('Stop all')}
+      verb={allows ? t('Stop all') : undefined}
+      danger
+      typed={clusterName.value}
+      onSubmit={() => api('POST', inCluster('/stop'))}
+    >
+      <p>{t('All services stop, then all nodes leave the cluster.')}</p>
+      {view}
+    </Dialog>
+  );
+}
 
 function liveCells(name: string) {
   const node = nodeStatus(name);

@@ -13,7 +13,7 @@ import { type ClusterNode, type Service, type Task } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, Note, State } from '../ui/parts';
 import { ConnectNode } from './clusters';
-import { askToRun, CommandButton, type Order } from './command';
+import { askToRun, CommandButton, type Order, usePrediction } from './command';
 import { useReboot } from './what-if';
 
 const PERMISSIONS = { node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
@@ -32,6 +32,9 @@ interface Operation {
 
 function Confirm({ group, action, subjects, verb, outcome, machine, checked }: Operation) {
   const consequences = useReboot(action === 'reboot' ? subjects : []);
+  const absent = live.value?.status.nodes.filter((one) => !one.rgmanager) ?? [];
+  const joining = subjects.length === 1 ? subjects[0] : absent.every((one) => subjects.includes(one.name)) && '--all';
+  const prediction = usePrediction(action === 'join' && joining ? ['start', joining] : undefined);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start() {
@@ -61,6 +64,7 @@ function Confirm({ group, action, subjects, verb, outcome, machine, checked }: O
           .filter((one) => one.kind.startsWith('override-'))
           .map((one) => <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>)}
       {consequences.view}
+      {prediction.view}
       <p class="muted">
         {t('In a shell:')}{' '}
         <code>{subjects.map((one) => commandOf(action, one, machine)).join(action === 'join' ? ' & ' : ' && ')}</code>

@@ -28,6 +28,7 @@ import { type Explanation, type Tree } from '../types';
 import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
 import { ServiceHistory } from './activity';
 import { Collection, Detail, isDrafted } from './collection';
+import { CommandButton } from './command';
 import { describeDomain } from './domains';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 import { Explained, problems } from './overview';
@@ -48,13 +49,7 @@ export function Services() {
   const actions =
     live.value?.status.servicesKnown &&
     (live.value.status.locked ? (
-      <OperationButton
-        group="cluster"
-        action="unlock"
-        subjects={['']}
-        verb={t('Unlock starts')}
-        outcome={t('Waiting services start.')}
-      />
+      <CommandButton commands={[['service', 'unlock']]} />
     ) : (
       <OperationButton
         group="cluster"

@@ -39,7 +39,7 @@ public final class DryRuns {
         var files = new CommandFiles(folder.resolve("command"));
         try {
             // env searches the child's PATH; Java would search its own.
-            var command = Stream.concat(Stream.of("env"), order.call().arguments("--json", "--dry-run").stream());
+            var command = Stream.concat(Stream.of("env"), order.call().dryRun().stream());
             var status = ChildProcess.start(files.process(paths, command.toList(), order)).await(LIMIT);
             return files.report(status.isPresent() ? files.output()
                     : "quorate has made no prediction within " + LIMIT.toSeconds() + " s; try it in a shell");

@@ -64,6 +64,12 @@ public record QuorateCall(List<String> command, boolean force, boolean undoOnFai
         return all;
     }
 
+    /** The arguments of its prediction. The console's nodes need no ssh between them. */
+    List<String> dryRun() {
+        return verb() == Verb.START || command.contains("--all") ? arguments("--json", "--dry-run", "--suppose-reached")
+                : arguments("--json", "--dry-run");
+    }
+
     /** For the audit log. */
     public String line() {
         return String.join(" ", arguments());

@@ -19,11 +19,13 @@ public enum Verb {
     SERVICE_CLEAR(Permission.SERVICE, "SERVICE [NODE] [--keep-bans]"),
     SERVICE_PAUSE(Permission.SERVICE, "SERVICE [RESOURCE]"),
     SERVICE_RESUME(Permission.SERVICE, "SERVICE [RESOURCE]"),
+    SERVICE_UNLOCK(Permission.NODE, ""),
     NODE_DRAIN(Permission.NODE, "NODE"),
     NODE_RESUME(Permission.NODE, "NODE"),
     PAUSE(Permission.NODE, "[NODE]"),
     RESUME(Permission.NODE, "[NODE]"),
-    STOP(Permission.NODE, "NODE"),
+    START(Permission.NODE, "NODE|--all"),
+    STOP(Permission.NODE, "NODE|--all"),
     NODE_FENCE(Permission.FENCE, "NODE"),
     CONFIG_APPLY(Permission.APPLY, "- --if-version VERSION --comment=TEXT");
 
@@ -34,8 +36,9 @@ public enum Verb {
 
     Verb(Permission permission, String arguments) {
         this.permission = permission;
-        usage = name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + arguments;
+        usage = (name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + arguments).strip();
         form = Pattern.compile(usage.replace(" [", "(?: ").replace("]", ")?").replace(' ', '\n')
+                .replace("NODE|--all", "(?:NODE|--all)")
                 .replaceAll("SERVICE|NODE|RESOURCE", "(?<$0>(?!-).{1,255})")
                 .replace("TIME", "[0-9]{1,3}[smhd]").replace("VERSION", "[0-9]{1,10}").replace("TEXT", ".{1,300}"));
     }

@@ -46,7 +46,9 @@ record ClassicAction(QuorateCall call, NodeStatus status) {
             case SERVICE_RESUME -> "unfreeze";
             case NODE_DRAIN -> "maintenance-on";
             case NODE_RESUME -> "maintenance-off";
-            case STOP -> "leave";
+            case START -> call.node().isEmpty() ? "" : "join";
+            case STOP -> call.node().isEmpty() ? "" : "leave";
+            case SERVICE_UNLOCK -> "unlock";
             case NODE_FENCE -> "fence";
             case SERVICE_BAN, SERVICE_CLEAR, PAUSE, RESUME, CONFIG_APPLY -> "";
         };

@@ -88,13 +88,17 @@ final class CommandApi {
 
     private CommandReport preview(Exchange call, CommandOrder order) throws IOException {
         var cluster = clusters.of(call);
-        return send(agentsFor(cluster, order.call()), PREVIEW, order, CommandReport.class)
+        // Only a member knows what the start of a node does to the running services.
+        var agents = order.call().verb() == Verb.START && cluster.state().status().servicesKnown()
+                ? cluster.peersOtherThan(order.call().node()) : agentsFor(cluster, order.call());
+        return send(agents, PREVIEW, order, CommandReport.class)
                 .orElseGet(() -> new ClassicAction(order.call(), cluster.state().status()).preview());
     }
 
-    /** A node stops itself, which needs no ssh. */
+    /** A node starts and stops itself, which needs no ssh. */
     private static List<RicciClient> agentsFor(Cluster cluster, QuorateCall wanted) {
-        return wanted.verb() == Verb.STOP ? List.of(cluster.on(wanted.node()))
+        return List.of(Verb.START, Verb.STOP).contains(wanted.verb()) && !wanted.node().isEmpty()
+                ? List.of(cluster.on(wanted.node()))
                 : cluster.peersOtherThan(wanted.verb() == Verb.NODE_FENCE ? wanted.node() : "");
     }
 

@@ -50,7 +50,7 @@ public record Operation(String action, String subject, String target) {
 
     /** The operation under which the task of a call is listed, also by an older luci. */
     static Operation of(QuorateCall call) {
-        return new Operation(call.verb() == Verb.STOP ? "leave" : "quorate",
+        return new Operation(Map.of(Verb.START, "join", Verb.STOP, "leave").getOrDefault(call.verb(), "quorate"),
                 call.service().isEmpty() ? call.node() : call.service(), "");
     }
 

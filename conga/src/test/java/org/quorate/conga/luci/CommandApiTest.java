@@ -94,7 +94,7 @@ class CommandApiTest {
         service | config,apply,-,--if-version,7,--comment=a | 400
         node    | resume,n1,--off                           | 400
         node    | node,fence,n1                             | 400
-        node    | stop,--all                                | 400
+        node    | stop,--all,n1                             | 400
         service | service,stop,wbe                          | 404
         service | service,move,web,n9                       | 404
         service | service,pause,web,s3cret                  | 404

@@ -47,6 +47,10 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
     @Option(names = "--all", description = "All nodes of cluster.conf.")
     private boolean all;
 
+    /** For the console, which reaches the nodes through ricci. */
+    @Option(names = "--suppose-reached", hidden = true)
+    private boolean supposeReached;
+
     /** {@code quorate start}. */
     @Command(name = "start", description = "Start the cluster software on this node, on others, or on all.")
     public static final class Start extends DaemonsCommand {
@@ -175,6 +179,6 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         var nodes = all ? names.nodes() : !named.isEmpty() ? named.stream().distinct().toList()
                 : List.of(self.orElseThrow(() -> new WrongInput("this machine is no node; name one")));
         return new Targets(config, all, self.filter(nodes::contains).isPresent(), nodes,
-                NodeStates.of(nodes, options.steps()));
+                supposeReached ? NodeStates.of(nodes, statusOf(paths)) : NodeStates.of(nodes, options.steps()));
     }
 }

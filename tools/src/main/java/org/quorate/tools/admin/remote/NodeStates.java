@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.quorate.health.ClusterStatus;
 
 /**
  * The daemons of some nodes, as a shell finds them.
@@ -19,6 +20,13 @@ public record NodeStates(List<String> reached, List<String> members, List<String
             ! cman_tool status >/dev/null 2>&1 || echo member
             ! [ -S /run/cluster/rgmanager.sock ] || echo managing
             """;
+
+    /** These nodes as the cluster sees them. */
+    public static NodeStates of(List<String> nodes, ClusterStatus status) {
+        return new NodeStates(nodes, nodes.stream().filter(status::has).toList(), status.nodes().stream()
+                .filter(ClusterStatus.Node::rgmanager).map(ClusterStatus.Node::name).filter(nodes::contains).toList(),
+                new TreeMap<>());
+    }
 
     /** Looks at these nodes. */
     public static NodeStates of(List<String> nodes, NodeSteps steps) {
