@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
@@ -45,12 +46,15 @@ final class CarelessAdministrator {
     private final Optional<ConsoleApi> api;
     /** The services that have been worked on by hand since the last tidying, and their followers. */
     private final Set<String> byHand = new TreeSet<>();
+    /** A run is long, so it goes on after a wrong answer. */
+    private final SoftAssertions judgements = new SoftAssertions();
     private int commands;
 
     private CarelessAdministrator(Cluster cluster, Workloads workloads, long seed, boolean usesApi) {
         this.cluster = cluster;
         this.workloads = workloads;
         chance = new Random(seed);
+        judgements.addAfterAssertionErrorCollected(wrong -> System.out.println("WRONG: " + wrong.getMessage()));
         api = Optional.of(new ConsoleApi(first())).filter(_ -> usesApi);
     }
 
@@ -90,6 +94,7 @@ final class CarelessAdministrator {
         tidy();
         assertThat(cutPowerIfOk()).as("the tidied cluster is OK").isTrue();
         sh("clusvcadm -d files");
+        judgements.assertAll();
     }
 
     private void order(String line) throws IOException {
@@ -214,7 +219,8 @@ final class CarelessAdministrator {
         commands++;
         var report = command.run();
         System.out.println(commands + ": " + title + "\n    " + report);
-        new ChangeJudge(before, workloads.now(), file.equals(file())).judge(report, byHand);
+        var judge = new ChangeJudge(before, workloads.now(), file.equals(file()));
+        judgements.check(() -> judge.judge(report, byHand));
         String result = report.path("result").asText();
         if (report.path("changed").asBoolean() && !result.equals("done")) {
             awaitCalm();

@@ -20,16 +20,17 @@ record ConsoleApi(Blade node) {
             api() { path=$1; shift; curl -sSk --noproxy '*' -H 'Content-Type: application/json' \\
                 -b /run/cookies -c /run/cookies "$@" "https://127.0.0.1:8084/api/v1/$path"; }
             console() { QUORATE_ROOT=/run/console "$@"; }
-            login='"user": "admin", "password": "a password for the storm"'
+            login='"user": "admin", "password": "hail and thunder at noon"'
             [ -e /run/console ] || {
                 console luci_admin certificate > /run/luci.crt
                 ricci_admin trust /run/luci.crt
                 /etc/init.d/ricci start
                 console luci_admin connect ordinary node$0 127.0.0.1 "$(ricci_admin fingerprint)"
                 console luci
-                api setup -d "{$login, \\"token\\": \\"$(console luci_admin init | sed -n '1s/.*: //p')\\"}"
-                api session -d "{$login}"
+                token=$(console luci_admin init | sed -n 's/^One-time password: //p')
+                api setup --fail-with-body -d "{$login, \\"token\\": \\"$token\\"}"
             } >&2
+            api session --fail > /dev/null 2>&1 || api session --fail-with-body -d "{$login}" >&2
             csrf=$(api session | sed -n 's/.*"csrf" *: *"\\([^"]*\\)".*/\\1/p')
             api "clusters/ordinary/$1" -H "X-CSRF-Token: $csrf" ${2:+-d "$2"}""";
 
