@@ -46,7 +46,7 @@ public record AgentMetadata(Map<String, String> defaults, List<List<String>> req
     }
 
     /** The arguments that it understands. */
-    Set<String> arguments() {
+    public Set<String> arguments() {
         return defaults.keySet();
     }
 

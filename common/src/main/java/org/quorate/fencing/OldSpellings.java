@@ -57,7 +57,7 @@ public final class OldSpellings {
     }
 
     /** The spelling that an agent knows; the name itself where it does, or nothing is better. */
-    static String as(String name, Set<String> known) {
+    public static String as(String name, Set<String> known) {
         if (known.contains(name)) {
             return name;
         }

@@ -26,6 +26,12 @@ public final class Spelling {
                 .map(other -> "did you mean " + Problem.quoted(other) + "?");
     }
 
+    /** The same where other names may exist too, so that only a single slip counts. */
+    public static Optional<String> slip(String name, Collection<String> known) {
+        return known.contains(name) ? Optional.empty()
+                : near(name, known.stream().filter(other -> distance(name, other) == 1).sorted().toList());
+    }
+
     /** {@code a, b or c}. */
     public static String either(List<String> words) {
         int last = words.size() - 1;

@@ -25,6 +25,8 @@ class ReadyTest {
         fs        | device=/dev/vg/no                         | volumes  |
         fs        | device=/dev/no                            | volumes  | lacks /dev/no
         fs        | device=/dev/no                            | devices  |
+        fs        | device=/dev/no fstype=ext5                | devices  | lacks driver for the file system type ext5
+        fs        | device=/dev/no fstype=ext4                | devices  |
         clusterfs | device=LABEL=no                           | ''       | lacks LABEL=no
         netfs     | host=h export=/e                          | ''       |
         nfsclient | target=*                                  | ''       |

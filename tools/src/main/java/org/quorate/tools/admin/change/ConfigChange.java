@@ -13,6 +13,7 @@ import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.ChangedSettings;
 import org.quorate.tools.ccs.CmanVersion;
@@ -79,7 +80,8 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
     public Effect ofFile() throws IOException {
         var paths = active.paths();
         byte[] before = active.draft().bytes();
-        var problems = FileFindings.of(ClusterFile.parse(next()), paths).problems();
+        var fenceAgents = AgentCatalogue.of(paths);
+        var problems = FileFindings.of(ClusterFile.parse(next()), paths, fenceAgents).problems();
         var errors = problems.stream().filter(Problem::isError).toList();
         if (!errors.isEmpty()) {
             throw new WrongInput(inWords(errors.getFirst()) + (errors.size() == 1 || file.isEmpty() ? ""
@@ -89,8 +91,10 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         var notes = new ArrayList<>(List.of("cluster.conf gets version " + (active.config().version() + 1)
                 + (settings.isEmpty() ? ", with the same settings." : ":")));
         settings.forEach(line -> notes.add("  " + line));
-        var risks = new ArrayList<String>();
-        for (var problem : Problem.added(FileFindings.of(ClusterFile.parse(before), paths).problems(), problems)) {
+        var risks = new ArrayList<>(new LikelySlips(fenceAgents::metadataIfInstalled)
+                .added(active.config().root(), draft.names().root()));
+        var known = FileFindings.of(ClusterFile.parse(before), paths, fenceAgents).problems();
+        for (var problem : Problem.added(known, problems)) {
             if (problem.isMistake()) {
                 risks.add(inWords(problem));
             } else if (problem.severity() == Problem.Severity.WARNING) {
