@@ -96,6 +96,8 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                     .map(one -> session.caller().root() ? one : one.with(Withheld.from(one.readiness()))).toList()));
         } else if (request instanceof InternalRequest.TestDraft draft && session.caller().root()) {
             session.replyInternal(id, loop.status().testDraft(members(), draft));
+        } else if (request instanceof InternalRequest.ChangeQuery query && session.caller().root()) {
+            session.replyInternal(id, loop.status().changes().forward(query));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             var states = loop.status().resources();
             session.replyInternal(id, session.caller().root() ? states.all(members()) : states.shared(members()));

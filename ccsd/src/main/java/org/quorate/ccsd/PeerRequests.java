@@ -51,6 +51,10 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             if (!refusedAsUnknown(session, id)) {
                 session.replyInternal(id, loop.status().testOwnDraft(draft));
             }
+        } else if (request instanceof InternalRequest.ChangeQuery query) {
+            if (!refusedAsUnknown(session, id)) {
+                session.replyInternal(id, loop.status().changes().answer(query));
+            }
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             session.replyInternal(id, loop.status().resources().own());
         } else if (!(request instanceof InternalRequest.TestFencing)) {

@@ -37,6 +37,7 @@ public final class StatusQueries {
     private final Supplier<NodeState> state;
     private final Peers peers;
     private final ResourceStates resources;
+    private final ChangeRelay changes;
     /** Guards the two fields below. Root never waits for it. */
     private final Object sharing = new Object();
     private List<MemberProbes> shared;
@@ -78,6 +79,7 @@ public final class StatusQueries {
         this.state = state;
         this.peers = peers;
         resources = new ResourceStates(paths, self, peers);
+        changes = new ChangeRelay(paths, peers);
     }
 
     /** Begins to ask the agents about a file that has become active. It does not wait. */
@@ -88,6 +90,11 @@ public final class StatusQueries {
     /** The answers about resources. */
     public ResourceStates resources() {
         return resources;
+    }
+
+    /** The answers about changes. */
+    public ChangeRelay changes() {
+        return changes;
     }
 
     /** The active configuration without secrets. */

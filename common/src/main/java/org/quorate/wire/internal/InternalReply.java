@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.rgmanager.RgReply;
 
 /** The reply to an {@link InternalRequest}. */
 public sealed interface InternalReply {
@@ -33,6 +34,9 @@ public sealed interface InternalReply {
             members = List.copyOf(members);
         }
     }
+
+    /** Whether the services of a change have settled, after a wait of a few seconds at most. */
+    record ChangeState(RgReply.Ended ended) implements InternalReply {}
 
     /** The resources of the services, parents first. */
     record Resources(List<ResourceFact> all) implements InternalReply {

@@ -2,6 +2,7 @@ package org.quorate.wire.internal;
 
 import java.util.List;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.Touched;
 
 /** A request that is no API. A daemon takes it on the same sockets as the requests of its own protocol. */
 public sealed interface InternalRequest {
@@ -41,6 +42,9 @@ public sealed interface InternalRequest {
 
     /** Asks for {@link InternalReply.Resources}. The local ccsd completes its rgmanager's answer with the others'. */
     record ResourcesQuery() implements InternalRequest {}
+
+    /** Asks ccsd for {@link InternalReply.ChangeState}, which the named node's ccsd gets from its rgmanager. */
+    record ChangeQuery(String node, Touched touched, long ageMillis) implements InternalRequest {}
 
     /** An order of the client library for rgmanager. It travels by its own number, and gets an ordinary reply. */
     record Order(ServiceOrder order) implements InternalRequest {}

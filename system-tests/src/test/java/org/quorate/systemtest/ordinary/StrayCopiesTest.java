@@ -269,7 +269,10 @@ class StrayCopiesTest extends OneCluster {
         configure(service("a", "domain='odd' importance='10' apart='b'") + service("b", "domain='second'")
                 + service("c", "domain='odd'") + service("d", "with='c'"));
         on(3, "touch /run/a.broken /run/d.broken");
-        on(1, "/etc/init.d/rgmanager stop");
+        var stop = cluster.nodes().getFirst().run(Cluster.PATIENCE, "quorate", "stop");
+
+        assertThat(stop.status()).as(stop.toString()).isEqualTo(1);
+        assertThat(stop.err()).contains("has stopped, but", "has failed on node3");
         cluster.await("a, c and d on node2, and b on node3", () -> nodesWhere("test -e /run/b").equals(List.of(3))
                 && nodesWhere("test -e /run/a -a -e /run/c -a -e /run/d").equals(List.of(2)));
     }

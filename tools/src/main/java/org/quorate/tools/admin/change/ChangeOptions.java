@@ -60,6 +60,11 @@ public final class ChangeOptions {
                 progress());
     }
 
+    /** Whether the user wants to wait for the services. */
+    public boolean waits() {
+        return !noWait;
+    }
+
     /** The wait until the cluster has settled, with the user's limit. */
     public SettleWait settleWait() throws WrongInput {
         try {

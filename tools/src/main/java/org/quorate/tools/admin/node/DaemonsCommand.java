@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
+import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.Effect;
@@ -118,14 +119,25 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             if (several && !status.servicesKnown() && (status.quorum().quorate() || !status.member())) {
                 effect = effect.noting(IN_TURN + "rgmanager does not run on this node; use another member");
             }
+            var staying = status.nodes().stream().filter(ClusterStatus.Node::rgmanager).map(ClusterStatus.Node::name)
+                    .filter(node -> !targets.names().contains(node)).findFirst();
+            var handover = targets.includeSelf() && options.waits() && staying.isPresent()
+                    ? Handover.of(paths, staying.get(), effect, options.settleWait()) : Optional.<Handover>empty();
             var steps = new NodeSteps(STOP_LIMIT, options.progress());
             return new PlannedChange(effect, !nodes.members().isEmpty(),
                     status.servicesKnown() && !targets.includeSelf(), progress -> {
                         steps.beginChanging();
+                        var began = Clock.MONOTONIC.now();
                         if (several && status.servicesKnown()) {
                             endTogether(paths, targets, status).ifPresent(why -> progress.println(IN_TURN + why));
                         }
-                        new NodeDaemons(steps).stop(nodes.reached());
+                        new NodeDaemons(steps).stopManagers(nodes.reached());
+                        var trouble = handover.flatMap(one -> one.await(began, progress));
+                        new NodeDaemons(steps).stopOthers(nodes.reached());
+                        if (trouble.isPresent()) {
+                            throw new IOException("the cluster software has stopped, but " + trouble.get()
+                                    + "; to undo the change, run: quorate start " + String.join(" ", nodes.reached()));
+                        }
                     });
         }
 

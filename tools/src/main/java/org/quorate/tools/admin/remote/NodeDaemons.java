@@ -80,7 +80,17 @@ public record NodeDaemons(NodeSteps steps) {
 
     /** Stops the services everywhere first, while there is still quorum, and then the other daemons. */
     public void stop(List<String> nodes) throws IOException {
+        stopManagers(nodes);
+        stopOthers(nodes);
+    }
+
+    /** The first half of that. */
+    public void stopManagers(List<String> nodes) throws IOException {
         steps.change("Stopping rgmanager", nodes, STOP_SERVICES, "");
+    }
+
+    /** The second half. */
+    public void stopOthers(List<String> nodes) throws IOException {
         steps.change("Stopping the other daemons", nodes, STOP, "");
     }
 
