@@ -65,7 +65,8 @@ public enum ProblemKind {
     SERVICES_UNKNOWN(Severity.WARNING, "The state of the services is unknown",
             "rgmanager is stopped or still starting."),
     NODE_ABSENT(Severity.WARNING, "{0} is not in the cluster",
-            "Make sure that it can reach every running node, then let it join. If it is off or suspended, boot it"
+            "Make sure that it can reach every running node, then run quorate start {0}."
+                    + " If it is off or suspended, boot it"
                     + " afresh; never resume it."),
     MAINTENANCE(Severity.WARNING, "{0} is drained",
             "It takes no services until you run quorate node resume {0}.", "node resume {0}"),

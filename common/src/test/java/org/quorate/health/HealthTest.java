@@ -172,7 +172,7 @@ class HealthTest {
     @CsvSource(delimiter = '|', textBlock = """
         # facts, besides that web is stopped                  | first | the remedy for web
           nothing                                             | web   | Remove the cause, then run quorate service start
-          locked                                              | web   | Unlock them
+          locked                                              | web   | service unlock
           frozen, locked                                      | web   | quorate service resume web
           waits web RETRY                                     | web   | the cluster tries again by itself
           waits web NO_NODE                                   | web   | No member may run it

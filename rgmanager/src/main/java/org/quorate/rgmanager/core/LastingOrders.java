@@ -41,12 +41,20 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
             answers.divert(client, reply -> {
                 if (reply instanceof RgReply.Ended ended && ended.result().exitStatus() == 0) {
                     mark(client, act, ended, false);
+                } else if (reply instanceof RgReply.Ended ended && isDisabledByWord(act, ended)) {
+                    mark(client, act, new RgReply.Ended(ServiceResult.SUCCESS, 0, ended.why()), false);
                 } else {
                     answers.give(client, reply);
                 }
             });
             router.clientAsks(client, act);
         }
+    }
+
+    /** RHCS's result for a disable whose stop has failed is a warning, even if somebody has confirmed the stop. */
+    private boolean isDisabledByWord(RgRequest.Act act, RgReply.Ended ended) {
+        return act.request() == ServiceRequest.DISABLE && act.domain() && ended.result() == ServiceResult.WARNING
+                && context.record(act.service()).holder() == 0;
     }
 
     /** Whether only the order is missing, and the request would be refused or do more than is asked. */

@@ -181,7 +181,8 @@ public final class ChangePreview {
         end.sightings().filter(seen -> !known.contains(seen) && !seen.is(Sighting.Kind.START_FAILED)).forEach(seen -> {
             boolean blocks = (seen.kind().isStray() || seen.is(Sighting.Kind.HUNG))
                     && !idle.contains(seen.service()) && !cluster.isHandsOff(seen.node());
-            (blocks ? strays : remarks).add(seen.words(next.nameOf(seen.node())));
+            (blocks ? strays : remarks).add(seen.words(next.nameOf(seen.node()))
+                    + (blocks && seen.kind().isStray() ? "; stop or unmount it there first" : ""));
         });
     }
 

@@ -38,6 +38,10 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
     }
 
     record End(Result result, String message) {
+        Optional<PlannedChange.Undo> wayBack(PlannedChange change) {
+            return change.undo().filter(undo -> result != Result.FAILED || undo.afterFailure());
+        }
+
         String json(PlannedChange change) {
             var effect = change.effect();
             boolean changed = change.changes() && result != Result.REFUSED && result != Result.UNDONE;
@@ -47,7 +51,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
                             "name", one.name(), "interrupted", one.interrupted(), "stranded", one.stranded(),
                             "lines", one.lines())).toList(),
                     "needsForce", effect.objections(),
-                    "undo", change.undo().filter(_ -> changed).map(PlannedChange.Undo::words).orElse(List.of())));
+                    "undo", wayBack(change).filter(_ -> changed).map(PlannedChange.Undo::words).orElse(List.of())));
         }
     }
 
@@ -67,7 +71,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         (change.changes() ? effect.lines() : effect.notes()).forEach(line -> progress.println(Table.printable(line)));
         if (!force && !effect.objections().isEmpty()) {
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
-                    + ". Add --force to go ahead");
+                    + (effect.objections().getLast().endsWith("?") ? "" : ".") + " Add --force to go ahead");
         }
         if (effect.fails() && (dryRun || !force)) {
             throw new IOException("nothing was changed, because it would fail. " + String.join(" ", effect.notes()));
@@ -78,6 +82,8 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         var end = carryOut(change, watching.filter(_ -> change.settles()).map(one -> one.apply(effect.touched())));
         if (end.result().exitStatus() == 0 || change.undo().isEmpty()) {
             return end;
+        } else if (end.wayBack(change).isEmpty()) {
+            return new End(end.result(), end.message() + "; 'quorate status' says what to do");
         }
         return undoes ? undo(change.undo().get(), end, watching)
                 : new End(end.result(), end.message() + "; to undo the change, run: " + change.undo().get().command());

@@ -26,8 +26,9 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
      * The way back.
      *
      * @param words the command, without {@code quorate}
+     * @param afterFailure whether it works once an agent has failed; nothing starts a service that has failed to stop
      */
-    public record Undo(List<String> words, ChangeOptions.Planner planner) {
+    public record Undo(List<String> words, ChangeOptions.Planner planner, boolean afterFailure) {
         /** As an administrator types it. */
         String command() {
             return "quorate " + words.stream().map(word -> word.matches("[\\w.:@-]+") ? word : NodeShell.quoted(word))
@@ -66,6 +67,7 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
 
     /** The same with a way back. */
     public PlannedChange undoneBy(ChangeOptions.Planner planner, String... words) {
-        return new PlannedChange(effect, changes, settles, action, Optional.of(new Undo(List.of(words), planner)));
+        return new PlannedChange(effect, changes, settles, action,
+                Optional.of(new Undo(List.of(words), planner, true)));
     }
 }

@@ -160,6 +160,10 @@ record ServiceDrafts(Draft file, String service) {
             throw new WrongInput(service + " has several resources " + resource + "; write TYPE:NAME, or use"
                     + " 'quorate config edit'");
         }
+        if (found.isEmpty() && !resource.equals(service) && names.findService(resource).isPresent()) {
+            throw new WrongInput(resource + " is a service, and no resource of " + service
+                    + "; give one command for each service");
+        }
         var known = resourceNames(names.service(service));
         return found.stream().findFirst().orElseThrow(() -> WrongInput.unknown("resource", resource, known,
                 service + (known.isEmpty() ? " has none" : " has " + String.join(", ", known))));

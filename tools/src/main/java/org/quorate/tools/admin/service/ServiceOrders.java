@@ -54,8 +54,8 @@ final class ServiceOrders {
                 runs, progress -> {
                     orders.take(step, progress);
                     progress.println(name + " is stopped until 'quorate service start'.");
-                }).undoneBy(paths -> anew(paths).start(Optional.empty()),
-                        "service", "start", Names.shortName(name.text()));
+                }, Optional.of(new PlannedChange.Undo(List.of("service", "start", Names.shortName(name.text())),
+                        paths -> anew(paths).start(Optional.empty()), false)));
     }
 
     /** The administrator's word that a service whose stop keeps failing does not run. */
@@ -70,8 +70,10 @@ final class ServiceOrders {
     static PlannedChange confirming(ActiveConfig active, ServiceName name, List<String> units) {
         var change = active.planned(units.stream().map(one -> new Plan.Step(Plan.Action.CONFIRM_STOPPED, one, ""))
                 .toList());
-        return change.with(change.effect().meaningToStop(name.text()::equals)
-                .risking("only you can make sure that " + name + " has stopped, and it can run twice if it has not"));
+        // A wait would report the failed stop that the user knows of.
+        return new PlannedChange(change.effect().meaningToStop(name.text()::equals)
+                .risking("only you can make sure that " + name + " has stopped, and it can run twice if it has not"),
+                true, false, change.action());
     }
 
     /** A start that does not wait for the nodes that may have newer data. */

@@ -54,6 +54,18 @@ class ChangeRunTest {
     }
 
     @Test
+    void aWayBackThatTheFailureHasBlockedIsNotOffered() throws IOException, InterruptedException {
+        failures = 1;
+        var change = new PlannedChange(Effect.NONE, true, true, _ -> { },
+                Optional.of(new PlannedChange.Undo(List.of("start"), _ -> PlannedChange.none(""), false)));
+
+        var end = run(false, false, change);
+
+        assertThat(end.message()).isEqualTo("error 1; 'quorate status' says what to do");
+        assertThat(end.json(change)).doesNotContain("start");
+    }
+
+    @Test
     void aRefusalNamesOnlyTheServicesThatWereNotMeant() throws IOException, InterruptedException {
         assertThat(run(false, false, PlannedChange.of(EFFECTS.get("strands"), _ -> { })).message())
                 .contains("service:app would not run", "--force").doesNotContain("service:db");
