@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.wire.internal.ServiceFacts.PastFailure;
 
 /** The requests that make orders independent of {@code keep_orders}, of a node's pause, and of names. */
 record LastingOrders(CoreContext context, RequestRouter router, Answers answers, OrderWrites writes) {
@@ -65,11 +66,15 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
             return Replication.summary(context, act.service()).is(STARTED)
                     && (record.owner() == 0 || context.members().isMember(record.owner()))
                     && (act.target() == 0 || act.target() == record.owner());
+        } else if (act.request() == ServiceRequest.DISABLE) {
+            // A disable would stop what somebody has started by hand on this node. It also ends a failure's warning.
+            var whole = Replication.summary(context, act.service());
+            return record.frozen() ? record.is(DISABLED) : whole.is(DISABLED) && PastFailure
+                    .of(whole, context.history().of(act.service())).filter(failure -> failure.givenUp()).isEmpty();
         }
         // A node that is taking its services back may have sent the end of the freeze.
-        return record.frozen() && (act.request() == ServiceRequest.DISABLE ? record.is(DISABLED)
-                : context.handsOffFor(act.service())
-                        .filter(node -> context.isHandsOff(node) || !context.isOnline(node)).isPresent());
+        return record.frozen() && context.handsOffFor(act.service())
+                .filter(node -> context.isHandsOff(node) || !context.isOnline(node)).isPresent();
     }
 
     private void mark(long client, RgRequest.Act act, RgReply.Ended ended, boolean withOrder) {

@@ -47,6 +47,30 @@ class LastingOrdersTest {
         cluster.pass(5);
     }
 
+    @Test
+    void aSecondStopLeavesWorkByHandAlone() {
+        cluster.startByHand(1, "manual", "script:m");
+        world.calls.clear();
+
+        give(lasting(ServiceRequest.DISABLE, "manual"));
+
+        assertThat(world.calls).map(call -> call.agent().line()).doesNotContain("[stop] script:m");
+    }
+
+    @Test
+    void aConfirmedStopSucceedsAlthoughItsAgentFails() {
+        cluster.act(ServiceRequest.ENABLE, "manual", 2);
+        world.exitCodes.put("stop script:m on 2", 1);
+        cluster.act(ServiceRequest.DISABLE, "manual", 0);
+        assertThat(cluster.order(lasting(ServiceRequest.DISABLE, "manual")).result()).isEqualTo(ServiceResult.WARNING);
+
+        var confirmed = cluster.order(new ServiceOrder.Lasting(
+                new RgRequest.Act(ServiceRequest.DISABLE, ServiceName.parse("manual"), 0, true)));
+
+        assertThat(confirmed.result()).isEqualTo(ServiceResult.SUCCESS);
+        assertState("manual", "disabled");
+    }
+
     private void cutPower() {
         world.nodes().forEach(node -> {
             node.staysOff = true;

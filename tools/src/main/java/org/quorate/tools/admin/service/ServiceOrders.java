@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.ProblemKind;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
@@ -48,7 +49,8 @@ final class ServiceOrders {
 
     /** The order is given also to a disabled service, since its recovery policy may have disabled it. */
     PlannedChange stop() throws IOException {
-        boolean runs = !isIn("disabled");
+        boolean runs = !isIn("disabled") || status.evidence().findings().stream()
+                .anyMatch(one -> one.is(ProblemKind.SERVICE_GIVEN_UP) && one.subject().equals(name.text()));
         var step = step(Plan.Action.DISABLE, Optional.empty());
         return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
