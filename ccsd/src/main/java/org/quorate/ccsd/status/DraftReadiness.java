@@ -3,20 +3,23 @@ package org.quorate.ccsd.status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Additions;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.xml.Element;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.system.Paths;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
+import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wording.Wording;
 
 /** This node's readiness tests and probes, applied to a cluster.conf that is not in force. Any thread may ask. */
@@ -25,18 +28,16 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
     /** The rest of the time is for the report of the agents that have answered. */
     private static final Duration AGENTS_LIMIT = Duration.ofSeconds(90);
 
-    DraftTest of(Document active, ClusterConfig draft, byte[] document) {
+    DraftTest of(Document active, ClusterConfig draft, InternalRequest.TestDraft request) {
         var round = new TimedRound(LIMIT);
         var probed = round.start(() -> hasNewResource(active.config(), draft)
-                ? probe(new DraftProbe.Request(node, active.bytes(), document)) : DraftTest.none(node, ""));
-        var task = new FutureTask<>(() -> compare(active.config(), draft));
+                ? probe(new DraftProbe.Request(node, active.bytes(), request.document())) : DraftTest.none(node, ""));
+        var task = new FutureTask<>(() -> test(active.config(), draft, request.owners()));
         // A virtual thread would hang together with its carrier.
         Thread.ofPlatform().daemon().name("test-draft").start(task);
         var tests = round.result(task)
                 .orElse(DraftTest.none(node, "its files were not read; a mount or an agent may hang"));
-        var probes = round.result(probed).orElse(DraftTest.none(node, "its probes have not ended"));
-        return new DraftTest(node, tests.faults(), tests.untested().isEmpty() ? probes.untested() : tests.untested(),
-                probes.probes(), false);
+        return tests.and(round.result(probed).orElse(DraftTest.none(node, "its probes have not ended")));
     }
 
     /** Saves a process where a draft only changes rules, or removes something. */
@@ -48,13 +49,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
         return config.root().children("rm").flatMap(rm -> rm.children().stream())
                 .filter(one -> !one.name().equals("failoverdomains"))
                 .flatMap(one -> one.name().equals("service") ? one.children().stream() : Stream.of(one))
-                .flatMap(DraftReadiness::flat).map(one -> Stream.concat(Stream.of(one.name()),
-                        one.attributes().stream().map(set -> set.name() + "=" + set.value())).toList())
-                .collect(Collectors.toSet());
-    }
-
-    private static Stream<Element> flat(Element element) {
-        return Stream.concat(Stream.of(element), element.children().stream().flatMap(DraftReadiness::flat));
+                .flatMap(ServiceSettings::subtree).map(Additions::content).collect(Collectors.toSet());
     }
 
     private DraftTest probe(DraftProbe.Request request) {
@@ -64,6 +59,13 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
         } catch (IOException failed) {
             return DraftTest.none(node, "its probes have no result (" + failed.getMessage() + ")");
         }
+    }
+
+    private DraftTest test(ClusterConfig active, ClusterConfig draft, Map<String, String> owners)
+            throws IOException, InterruptedException {
+        var usual = compare(active, draft);
+        var additions = new Additions(active.root(), draft.root()).of(service -> node.equals(owners.get(service)));
+        return additions.isEmpty() ? usual : usual.and(compare(active, ClusterConfig.despiteErrors(additions.get())));
     }
 
     private DraftTest compare(ClusterConfig active, ClusterConfig draft) throws IOException, InterruptedException {

@@ -64,8 +64,8 @@ final class OwnReadiness {
         agents.prepare(config.root());
     }
 
-    DraftTest ofDraft(Document active, ClusterConfig draft, byte[] document) {
-        return new DraftReadiness(paths, node, programs, agents).of(active, draft, document);
+    DraftTest ofDraft(Document active, ClusterConfig draft, InternalRequest.TestDraft request) {
+        return new DraftReadiness(paths, node, programs, agents).of(active, draft, request);
     }
 
     /** The next query gets the answers, or learns that they are late. */

@@ -196,7 +196,7 @@ public final class StatusQueries {
     /** This node's part of that. */
     public InternalReply.DraftTests testOwnDraft(InternalRequest.TestDraft request) {
         return new InternalReply.DraftTests(List.of(ClusterConfig.read(request.document()).toStart().config()
-                .map(draft -> own.ofDraft(active.get(), draft, request.document()))
+                .map(draft -> own.ofDraft(active.get(), draft, request))
                 .orElse(DraftTest.none(self, "the draft has errors"))));
     }
 

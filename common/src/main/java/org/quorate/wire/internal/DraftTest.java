@@ -1,6 +1,7 @@
 package org.quorate.wire.internal;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of one member's readiness tests for a cluster.conf that is not in force.
@@ -22,6 +23,13 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
     public DraftTest {
         faults = List.copyOf(faults);
         probes = List.copyOf(probes);
+    }
+
+    /** These results, and further ones of the same member. */
+    public DraftTest and(DraftTest more) {
+        return new DraftTest(node, Stream.concat(faults.stream(), more.faults.stream()).distinct().toList(),
+                untested.isEmpty() ? more.untested : untested,
+                Stream.concat(probes.stream(), more.probes.stream()).toList(), tooOld);
     }
 
     /** A member that has tested nothing. */

@@ -1,6 +1,7 @@
 package org.quorate.wire.internal;
 
 import java.util.List;
+import java.util.Map;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.Touched;
 
@@ -34,8 +35,12 @@ public sealed interface InternalRequest {
         }
     }
 
-    /** Asks ccsd for {@link InternalReply.DraftTests}: the local one for all members, another node's for its own. */
-    record TestDraft(byte[] document) implements InternalRequest {}
+    /**
+     * Asks ccsd for {@link InternalReply.DraftTests}: the local one for all members, another node's for its own.
+     *
+     * @param owners the node of each service that runs whole
+     */
+    record TestDraft(byte[] document, Map<String, String> owners) implements InternalRequest {}
 
     /** Asks rgmanager for {@link InternalReply.Facts}. */
     record FactsQuery() implements InternalRequest {}

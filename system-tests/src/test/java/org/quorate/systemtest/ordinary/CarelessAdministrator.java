@@ -36,7 +36,8 @@ final class CarelessAdministrator {
     private static final List<String> MISTAKES = List.of("service set SERVICE recovry=relocate",
             "service set SERVICE recovery=relocat", "service add SERVICE script name=x file=/etc/wbe",
             "service set files data device=/dev/lop9", "service add web ip address=192.186.110.7",
-            "service set SERVICE with=fiels", "service move SERVICE nod2", "service stop wbe");
+            "service set SERVICE with=fiels", "service move SERVICE nod2", "service stop wbe",
+            "service add files script name=x file=/etc/data/wbe", "service set files data options=noatmie");
     /** Longer than the interval of the services' checks. */
     private static final Duration CALM = Duration.ofSeconds(6);
 
@@ -110,7 +111,7 @@ final class CarelessAdministrator {
     private void mistype() throws IOException {
         var before = workloads.now();
         type(filled(oneOf(MISTAKES)));
-        assertThat(workloads.now()).as("the nodes after a typing mistake").isEqualTo(before);
+        judgements.assertThat(workloads.now()).as("the nodes after a typing mistake").isEqualTo(before);
     }
 
     private void applyStaleCopy() throws IOException {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.DraftProbe;
@@ -24,10 +25,13 @@ record DraftFaults(List<DraftTest> members) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** Has the members test a draft. The ccsd of release 0.4.0 cannot. */
-    static DraftFaults ask(Paths paths, byte[] draft) throws IOException {
+    static DraftFaults ask(Paths paths, byte[] draft, ClusterStatus status) throws IOException {
+        var owners = status.services().stream()
+                .filter(one -> status.stateOf(one).equals("started") && !one.partial() && !one.frozen())
+                .collect(Collectors.toMap(ClusterStatus.Service::name, ClusterStatus.Service::owner));
         try {
             return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.TestDraft(draft), LIMIT)
+                    .ask(new InternalRequest.TestDraft(draft, owners), LIMIT)
                     .map(reply -> new DraftFaults(((InternalReply.DraftTests) reply).members())).orElse(NONE);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
