@@ -17,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A node in maintenance: three nodes and their managers on virtual time, deciding each for itself and centrally. */
 class MaintenanceTest {
@@ -52,6 +53,19 @@ class MaintenanceTest {
         int next = ++version;
         world.configure(() -> Fixture.maintained(next, 3, attributes, RM, nodes));
         pass(20);
+    }
+
+    @Test
+    void theMasterStartsNothingOnANodeThatHasYetToHearOfItsDrain() {
+        begin(1, ONE);
+        act(1, ServiceRequest.STOP_USER, "a", 0);
+
+        for (int node : List.of(1, 2)) {
+            world.node(node).tell(new ServicesEvent.Configured(Fixture.maintained(2, 3, ONE, RM, 3)));
+        }
+        pass(5);
+
+        assertThat(owners()).containsEntry("a", 1);
     }
 
     private TreeMap<String, Integer> owners() {

@@ -123,7 +123,11 @@ public final class Ranking {
     public List<Integer> nodes() {
         var ties = isPrimary() ? Comparator.<Integer>comparingLong(choice::load).thenComparing(node -> node)
                 : byLoad(choice);
-        return fits.keySet().stream().filter(node -> fit(node) != Fit.BARRED).sorted(order(ties)).toList();
+        // A drain bars a node only once that node has the update, but a start there would be undone then.
+        var drainsLast = Comparator.<Integer, Boolean>comparing(
+                node -> node != owner() && cluster.configuration().maintained().contains(node));
+        return fits.keySet().stream().filter(node -> fit(node) != Fit.BARRED)
+                .sorted(drainsLast.thenComparing(order(ties))).toList();
     }
 
     /** The members against which the {@link StartRule} has nothing, the best first. */
