@@ -44,7 +44,7 @@ class StrayCopiesTest extends OneCluster {
             esac
             END
             chmod +x /etc/program /usr/lib/ocf/resource.d/test/Db
-            for name in files moved added careless a b c d f; do ln -s program /etc/$name; done""";
+            for name in files moved added running careless a b c d f; do ln -s program /etc/$name; done""";
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name='pair' restricted='1' ordered='1'>
                 <failoverdomainnode name='node1' priority='1'/><failoverdomainnode name='node2' priority='2'/>
@@ -155,7 +155,7 @@ class StrayCopiesTest extends OneCluster {
     @Order(3)
     @Tag("nightly")
     void thePreviewOfANewServiceSaysThatItIsAdopted() {
-        on(3, "ln -s program /etc/running; /etc/running start");
+        on(3, "/etc/running start");
 
         assertThat(exits(0, "quorate service add running script file=/etc/running")).contains("adopted on node3");
         assertUntouchedOnThird("running");
