@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.Together;
 import org.quorate.systemtest.kit.Violations;
 
 /** Planned work on two nodes with an arbiter and watchdogs. None of it may reset a node. */
@@ -76,7 +77,7 @@ class WatchdogUpkeepTest extends OneCluster {
         cluster.nodes().forEach(Upkeep::stop);
         Trouble.lasts(PAST_A_RESET);
         assertThat(cluster.boots()).isEqualTo(boots);
-        cluster.nodes().parallelStream().forEach(Upkeep::start);
+        Together.forEach(cluster.nodes(), Upkeep::start);
         cluster.awaitHealth();
         cluster.awaitWell();
     }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Together;
 
 /**
  * Follows docs/postgresql.md, and then cuts the primary's power; {@code -Dquorate.rounds=20} does so 20 times.
@@ -80,7 +81,7 @@ class PostgresRecipeTest {
 
                 int primary = nodes.awaitReplicas(SYNCHRONOUS);
                 commits.pauseDuring(() -> {
-                    Nodes.ALL.parallelStream().forEach(node -> nodes.blade(node).powerOff());
+                    Together.forEach(Nodes.ALL, node -> nodes.blade(node).powerOff());
                     Nodes.ALL.stream().filter(node -> node != primary).forEach(node -> nodes.blade(node).powerOn());
                 });
 
@@ -101,7 +102,7 @@ class PostgresRecipeTest {
                 commits.pauseDuring(() -> {
                     nodes.sh(2, "clusvcadm --hands-off");
                     List.of(3, 2, 1).forEach(node -> nodes.sh(node, Nodes.STOP_DAEMONS));
-                    Nodes.ALL.parallelStream().forEach(node -> nodes.sh(node, Nodes.START_DAEMONS));
+                    Together.forEach(Nodes.ALL, node -> nodes.sh(node, Nodes.START_DAEMONS));
                     nodes.awaitBoot();
                     nodes.sh(2, "clusvcadm --hands-on");
                 });
@@ -112,7 +113,7 @@ class PostgresRecipeTest {
                 commits.pauseDuring(() -> {
                     nodes.sh(2, "clusvcadm --hands-off");
                     nodes.sh(3, "pg_ctlcluster 15 main stop");
-                    Nodes.ALL.parallelStream().forEach(node -> nodes.blade(node).powerOff());
+                    Together.forEach(Nodes.ALL, node -> nodes.blade(node).powerOff());
                     Nodes.ALL.forEach(node -> nodes.blade(node).powerOn());
                     nodes.awaitBoot();
                     nodes.sh(2, "clusvcadm --wait");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Together;
 import org.quorate.systemtest.kit.Violations;
 
 /**
@@ -103,7 +104,7 @@ class PostgresStormTest {
                 nodes.blade(node).powerOn();
             }
             case POWER_CUT_OF_ALL -> {
-                Nodes.ALL.parallelStream().forEach(one -> nodes.blade(one).powerOff());
+                Together.forEach(Nodes.ALL, one -> nodes.blade(one).powerOff());
                 Nodes.ALL.forEach(one -> nodes.blade(one).powerOn());
             }
             case BACKEND_KILLED -> replace(node, POSTMASTER, "KILL $(pgrep -f -P $old 'background writer')");
