@@ -105,6 +105,7 @@ public final class Cmand {
             Logs.use(newer.logging().of("cmand"));
             group.useToken(newer.totem().token());
             altNames.follow(newer);
+            group.useNodes(newer.nodes().size());
             lookUps.follow(newer);
             qdiskd.follow(newer);
             // By name first: the newer file may give this node's id to another one.

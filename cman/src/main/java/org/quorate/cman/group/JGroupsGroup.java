@@ -19,7 +19,6 @@ import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.protocols.FRAG4;
-import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.PING;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST3;
@@ -133,7 +132,7 @@ public final class JGroupsGroup implements GroupTransport {
                 settings.transport() == Transport.UDPU
                         ? new TCPPING().setPortRange(0).setInitialHosts2(settings.hosts().addresses())
                         : new PING(),
-                new MERGE3().setMinInterval(LEAST_MERGE_MILLIS)
+                new PartitionSearch(settings.nodes()).setMinInterval(LEAST_MERGE_MILLIS)
                         .setMaxInterval(Math.max(MOST_MERGE_MILLIS, settings.nodes() * MERGE_MILLIS_A_NODE)),
                 new SocketRing(settings, second, heartbeats),
                 heartbeats,
@@ -205,6 +204,11 @@ public final class JGroupsGroup implements GroupTransport {
     /** Follows the token timeout of a newer cluster.conf. A shorter one is in force once all members have it. */
     public void useToken(Duration token) {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).useToken(token);
+    }
+
+    /** Follows the number of nodes of a newer cluster.conf. */
+    public void useNodes(int nodes) {
+        channel.getProtocolStack().<PartitionSearch>findProtocol(PartitionSearch.class).useNodes(nodes);
     }
 
     private MembershipEvent.ViewInstalled installed(View view) {
