@@ -10,6 +10,7 @@ import java.util.Map;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
+import org.quorate.system.Shortage;
 
 /** Asks an agent for its meta-data. It is run with a search path and the folder of agents, and nothing else. */
 public final class MetaDataQuery {
@@ -34,11 +35,11 @@ public final class MetaDataQuery {
                 .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "OCF_ROOT", root.toString()));
-        // In our own session: an agent that cannot be executed must fail here, and Ctrl-C must reach it.
-        var child = new ChildProcess(builder.start());
         var output = new CapturedOutput(ClusterFile.LARGEST);
-        child.copyOutputTo(output);
         try {
+            // In our own session: an agent that cannot be executed must fail here, and Ctrl-C must reach it.
+            var child = Shortage.outlast(agent.toString(), limit, () -> new ChildProcess(builder.start()));
+            child.copyOutputTo(output);
             child.await(limit);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

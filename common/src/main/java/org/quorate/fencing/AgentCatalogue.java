@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.system.Paths;
+import org.quorate.system.Shortage;
 
 /** Where agents are and what they say of themselves, asked once for each version of a program. Any thread may ask. */
 public final class AgentCatalogue {
@@ -115,7 +116,7 @@ public final class AgentCatalogue {
         var metadata = known.get(version);
         if (metadata == null) {
             // Asked outside of the map: agents take their time, and asking twice does no harm.
-            metadata = ask(agent);
+            metadata = Shortage.outlast(agent.toString(), patience, () -> ask(agent));
             known.put(version, metadata);
         }
         return metadata;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.system.ChildProcess;
+import org.quorate.system.Shortage;
 
 /**
  * One running agent. It cannot hold anybody up: its output is read while it runs and kept only as far as it is of use,
@@ -80,8 +81,14 @@ public final class FenceAgentProcess {
         var builder = new ProcessBuilder(command).redirectErrorStream(true).directory(Path.of("/").toFile());
         builder.environment().put("LC_ALL", "C");
         var child = ChildProcess.start(builder);
-        // If it does not read its input, its exit status says whether that was a failure.
-        child.feed(input, _ -> { });
+        try {
+            // If it does not read its input, its exit status says whether that was a failure.
+            child.feed(input, _ -> { });
+        } catch (OutOfMemoryError refused) {
+            // Without its input, it has done nothing.
+            child.kill();
+            throw new Shortage(refused);
+        }
         return new FenceAgentProcess(child);
     }
 
@@ -100,6 +107,11 @@ public final class FenceAgentProcess {
         }
         var said = output.lastLine().map(line -> ": " + line).orElse("");
         return new End(status.getAsInt(), output.bytes(), "exit status " + status.getAsInt() + said);
+    }
+
+    /** Keeps it from doing more, or lets it go on. */
+    void freeze(boolean frozen) {
+        child.freeze(frozen);
     }
 
     /** Ends it and its children at once, from any thread. */

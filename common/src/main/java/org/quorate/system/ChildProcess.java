@@ -29,10 +29,21 @@ public final class ChildProcess {
     /** The pause after empty pipes doubles up to this. The child's exit ends a pause at once. */
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(1);
+    private static final int SIGCONT = 18;
+    private static final int SIGSTOP = 19;
 
     private final Process process;
     private final ProcessSession session;
     private final List<ChildOutput> outputs = new CopyOnWriteArrayList<>();
+
+    /** A child may have started, but there was no thread to wait for it. */
+    public static final class Unobserved extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Unobserved(OutOfMemoryError refused) {
+            super("no thread can wait for its process", refused);
+        }
+    }
 
     /** Takes charge of a process that was started in the caller's session. */
     public ChildProcess(Process process) {
@@ -51,7 +62,11 @@ public final class ChildProcess {
         var session = Files.isExecutable(SETSID) ? List.of(SETSID.toString()) : List.<String>of();
         builder.command(Stream.of(OomScore.reset(), session, command).flatMap(List::stream).toList());
         try {
+            // Java starts its waiting thread after the child, and loses the child if that fails.
+            Shortage.requireSpareProcesses();
             return new ChildProcess(builder.start());
+        } catch (OutOfMemoryError refused) {
+            throw new Unobserved(refused);
         } finally {
             builder.command(command);
         }
@@ -149,6 +164,13 @@ public final class ChildProcess {
             any |= output.copyAvailable();
         }
         return any;
+    }
+
+    /** Stops its process group, or lets that go on. */
+    public void freeze(boolean frozen) {
+        if (process.isAlive()) {
+            CLibrary.call("kill", -process.pid(), frozen ? SIGSTOP : SIGCONT);
+        }
     }
 
     /** Sends SIGKILL to it and to everything it started. */

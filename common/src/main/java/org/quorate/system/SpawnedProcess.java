@@ -2,11 +2,16 @@ package org.quorate.system;
 
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A child that {@link PosixSpawn} has started. Its input is a file, and its errors go where its output goes. Whoever
@@ -14,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SpawnedProcess extends Process {
     private static final long STACK_BYTES = 128 * 1024;
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
     /** Not virtual threads: blocked in waitpid(2), those would keep the few carriers. */
     private static final Executor WAITERS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("process reaper").stackSize(STACK_BYTES).factory());
@@ -29,16 +35,36 @@ final class SpawnedProcess extends Process {
     }
 
     /** Starts it as the leader of a new session; empty if {@link PosixSpawn} cannot, in which case nothing has run. */
-    static Optional<Process> start(ProcessBuilder builder) {
-        return PosixSpawn.start(builder).map(child -> {
-            // Until it is waited for, its pid is its own.
-            var process = new SpawnedProcess(ProcessHandle.of(child.pid()).orElseThrow(), child.output());
-            WAITERS.execute(() -> {
-                process.status = PosixSpawn.awaitExit(process.handle);
-                process.exited.countDown();
-            });
-            return process;
-        });
+    static Optional<Process> start(ProcessBuilder builder) throws Shortage {
+        var started = new CompletableFuture<Optional<SpawnedProcess>>();
+        try {
+            // First, because a child without its waiter would run unobserved.
+            WAITERS.execute(() -> started.join().ifPresent(SpawnedProcess::reap));
+        } catch (OutOfMemoryError refused) {
+            throw new Shortage(refused);
+        }
+        try {
+            started.complete(PosixSpawn.start(builder)
+                    .map(child -> new SpawnedProcess(handleOf(child.pid()), child.output())));
+        } finally {
+            started.complete(Optional.empty());
+        }
+        return started.join().map(Process.class::cast);
+    }
+
+    /** Until a child is waited for, its pid is its own. Java misses it only while it has no descriptor for /proc. */
+    private static ProcessHandle handleOf(long child) {
+        var handle = ProcessHandle.of(child);
+        while (handle.isEmpty() && Files.exists(Path.of("/proc", Long.toString(child)))) {
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            handle = ProcessHandle.of(child);
+        }
+        return handle.orElseThrow();
+    }
+
+    private void reap() {
+        status = PosixSpawn.awaitExit(handle);
+        exited.countDown();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.system.KilledProcesses;
+import org.quorate.system.Shortage;
 
 /** The processes of heuristics: each in its own thread and session, and none left behind. */
 final class HeuristicRuns implements Closeable {
@@ -50,13 +51,17 @@ final class HeuristicRuns implements Closeable {
         }
         try {
             var command = Scheduling.withoutRealTime("/bin/sh", "-c", RUN_AND_CLEAN_UP, heuristic.program());
-            var child = QuietCommand.start(command);
+            var child = Shortage.outlast("heuristic '" + heuristic.program() + "'", heuristic.limit(),
+                    () -> QuietCommand.start(command));
             var status = QuietCommand.await(child, heuristic.limit());
             killed.add(heuristic.program(), child.survivors());
             return new QdiskEvent.HeuristicEnded(index, status.orElse(1) == 0, status.isPresent()
                     ? "exit status " + status.getAsInt() : "killed after " + heuristic.limit().toSeconds() + " s");
         } catch (IOException failed) {
             return new QdiskEvent.HeuristicEnded(index, false, failed.getMessage());
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return new QdiskEvent.HeuristicEnded(index, false, "qdiskd stops");
         }
     }
 

@@ -10,9 +10,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.rule.ActionRule;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.system.ChildProcess;
+import org.quorate.system.ProcessSession;
+import org.quorate.system.Shortage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -88,7 +93,7 @@ public final class AgentRuns implements AutoCloseable {
         var cause = Cause.EXITED;
         int code = ResourceAgentProcess.FAILED;
         try {
-            OptionalInt exit = runDespiteSurvivors(run, log);
+            OptionalInt exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, log));
             if (exit.isPresent()) {
                 code = exit.getAsInt();
             } else {
@@ -99,6 +104,11 @@ public final class AgentRuns implements AutoCloseable {
             LOG.error("{}: there is no agent {}", what, missing.getMessage());
             code = ResourceAgentProcess.NOT_INSTALLED;
         } catch (IOException failed) {
+            if (failed instanceof ChildProcess.Unobserved) {
+                killUnobserved(run);
+            }
+            tail.add("it cannot be run: " + failed.getMessage());
+            cause = Shortage.explains(failed) ? Cause.TIMED_OUT : cause;
             LOG.error("{}: cannot be run: {}", what, failed.getMessage());
             code = ResourceAgentProcess.CANNOT_RUN;
         } catch (InterruptedException cancelled) {
@@ -106,6 +116,25 @@ public final class AgentRuns implements AutoCloseable {
             cause = Cause.CANCELLED;
         }
         return new AgentEnded(service, run.node(), code, tail.text(), cause);
+    }
+
+    /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */
+    private OptionalInt runUnlessStarved(RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
+        var exit = runDespiteSurvivors(run, log);
+        boolean repeatable = run.operation().equals("stop") || ActionRule.hasDepths(run.operation());
+        if (repeatable && exit.orElse(0) != 0 && exit.getAsInt() != AgentExit.PROMOTED) {
+            Shortage.requireSpareProcesses();
+        }
+        return exit;
+    }
+
+    private void killUnobserved(RunAgent run) {
+        var mark = AgentMark.of(run);
+        ProcessHandle.current().children().filter(child -> AgentMark.of(child).equals(Optional.of(mark)))
+                .map(ProcessSession::of).forEach(session -> {
+                    session.kill();
+                    survivors.add(mark, session.survivors());
+                });
     }
 
     /** The exit code, as far as it can be believed; empty if the limit passed. */

@@ -62,6 +62,10 @@ final class OutputFiles implements AutoCloseable {
             }
             LogAccess.create(file);
             Files.write(file, new byte[0]);
+            // A script fails if its last command cannot print. Some file systems report no size at all.
+            if (file.toFile().getFreeSpace() < OutputExcerpt.MOST && file.toFile().getTotalSpace() > 0) {
+                throw new IOException("its file system is full");
+            }
         } catch (IOException unwritable) {
             // A service is worth more than what it says.
             LOG.warn("cannot write {}, so agent output is lost: {}", file, unwritable.toString());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.system.ChildProcess;
+import org.quorate.system.Shortage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +78,8 @@ public final class NodeChecks implements Closeable {
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         try {
-            var code = ChildProcess.start(builder).await(check.interval());
+            var code = Shortage.outlast("check " + check.name(), check.interval().multipliedBy(check.tko()),
+                    () -> ChildProcess.start(builder)).await(check.interval());
             return code.isEmpty() ? Optional.of("it took longer than " + check.interval().toSeconds() + " s")
                     : Optional.of("it returned " + code.getAsInt()).filter(_ -> code.getAsInt() != 0);
         } catch (IOException failed) {

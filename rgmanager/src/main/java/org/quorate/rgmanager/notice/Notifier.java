@@ -17,6 +17,7 @@ import org.quorate.rgmanager.agent.OutputExcerpt;
 import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.system.ChildProcess;
+import org.quorate.system.Shortage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +99,7 @@ public final class Notifier implements Closeable {
             builder.environment().clear();
             builder.environment().put("PATH", PATH);
             builder.environment().putAll(variables);
-            await(name, ChildProcess.start(builder), input, limit);
+            await(name, Shortage.outlast(name, limit, () -> ChildProcess.start(builder)), input, limit);
         } catch (IOException failed) {
             LOG.warn("notification by {}: {}", name, failed.getMessage());
         } catch (InterruptedException interrupted) {

@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.quorate.rgmanager.agent.OutputExcerpt;
 import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
 import org.quorate.system.ChildProcess;
+import org.quorate.system.Shortage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,12 @@ public final class EventScripts implements Closeable {
         synchronized boolean isWanted(ChildProcess begun) {
             process = Optional.of(begun);
             return !over;
+        }
+
+        synchronized void requireWanted() throws IOException {
+            if (over) {
+                throw new IOException("it was ended before it could begin");
+            }
         }
 
         synchronized void end() {
@@ -109,7 +116,10 @@ public final class EventScripts implements Closeable {
         builder.environment().put("PATH", PATH);
         builder.environment().put("OCF_ROOT", folder.toString());
         builder.environment().putAll(run.variables());
-        var child = ChildProcess.start(builder);
+        var child = Shortage.outlast("event script " + run.name(), Duration.ZERO, () -> {
+            talk.requireWanted();
+            return ChildProcess.start(builder);
+        });
         try {
             if (!talk.isWanted(child)) {
                 return CANNOT_RUN;
