@@ -31,6 +31,7 @@ public final class MethodRun {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRun.class);
     /** For a status query beside the fencing. A device that is down must not hold up the next method for long. */
     private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_QUERIES = Duration.ofMillis(500);
     private static final Optional<String> OFF = Optional.of("off");
 
     private final AgentCatalogue catalogue;
@@ -43,8 +44,10 @@ public final class MethodRun {
     private final Map<String, String> unanswered = new HashMap<>();
     /** The state of each plug that this run would switch on, as found before it switched anything. */
     private final Map<FenceDevice, State> before = new LinkedHashMap<>();
-    private FenceAgentProcess running;
-    private boolean stopped;
+    private final AgentSequence agents = new AgentSequence();
+    /** The keys of {@link #before}, from the moment at which this run begins to switch them. */
+    private volatile List<FenceDevice> rebooting = List.of();
+    private boolean revivesOutlets;
 
     /** One call of an agent; an empty action is the configured one. */
     private record Step(int device, Optional<String> action) {}
@@ -83,6 +86,12 @@ public final class MethodRun {
         public String line() {
             return success ? "success" : why;
         }
+    }
+
+    /** From now on a reboot also switches on an outlet that was off already: nothing is suspended behind it. */
+    public MethodRun revivingOutlets() {
+        revivesOutlets = true;
+        return this;
     }
 
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
@@ -149,9 +158,11 @@ public final class MethodRun {
         readMetadata();
         for (var device : devices) {
             if (switchesOn(device) && !before.containsKey(device.plug())) {
-                before.put(device.plug(), switchedOff.contains(device.plug()) ? State.ON : query(device));
+                boolean returns = switchedOff.contains(device.plug()) || revivesOutlets && device.switchesOutlet();
+                before.put(device.plug(), returns ? State.ON : query(device, QUERY_LIMIT));
             }
         }
+        rebooting = hold ? List.of() : List.copyOf(before.keySet());
         var later = new ArrayList<Step>();
         for (var step : steps(later, hold)) {
             var device = devices.get(step.device());
@@ -226,21 +237,21 @@ public final class MethodRun {
     private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
         var asker = unstopped();
         for (var plug : before.entrySet()) {
-            if (plug.getValue() == State.ON && asker.query(plug.getKey()) == State.OFF) {
+            if (plug.getValue() == State.ON && asker.query(plug.getKey(), QUERY_LIMIT) == State.OFF) {
                 switchedOff.add(plug.getKey());
             }
         }
     }
 
     /** Any hint of "off" counts here, because it only keeps the node off. */
-    private State query(FenceDevice device) throws InterruptedException {
+    private State query(FenceDevice device, Duration limit) throws InterruptedException {
         var program = catalogue.find(device.agent());
         if (program.isEmpty() || !metadataOf(device).knowsStatus()) {
             return State.UNASKED;
         }
         try {
             var end = run(program.get(), AgentInput.of(device, victim, Optional.of("status"), metadataOf(device)),
-                    QUERY_LIMIT);
+                    limit);
             return end.success() ? State.ON : end.hintsAtOff() ? State.OFF : State.UNKNOWN;
         } catch (IOException unstartable) {
             return State.UNKNOWN;
@@ -329,33 +340,50 @@ public final class MethodRun {
 
     private FenceAgentProcess.End run(Path program, AgentInput input, Duration limit)
             throws IOException, InterruptedException {
-        if (isStopped()) {
-            return new FenceAgentProcess.End(-1, new byte[0], "stopped");
-        }
         LOG.debug("input for {}: {}", program, input);
-        return begin(FenceAgentProcess.start(program, List.of(), input.text())).await(limit);
+        return agents.run(program, input.text(), limit);
     }
 
-    private synchronized FenceAgentProcess begin(FenceAgentProcess process) {
-        running = process;
-        if (stopped) {
-            process.stop();
+    /**
+     * Ends it from another thread, but not between the two halves of a reboot. The agent stands still while the devices
+     * are asked, because it must not cut the power of a node that has won the race. It goes on only if that is gone.
+     *
+     * @param patience how long a device may take to say "off"
+     */
+    public void stopUnlessOff(Duration patience) throws InterruptedException {
+        agents.freeze(true);
+        boolean off = false;
+        try {
+            off = !rebooting.isEmpty() && unstopped().awaitOff(rebooting, patience);
+        } finally {
+            if (off) {
+                agents.freeze(false);
+            } else {
+                stop();
+            }
         }
-        return process;
     }
 
-    private synchronized boolean isStopped() {
-        return stopped;
+    private boolean awaitOff(List<FenceDevice> plugs, Duration patience) throws InterruptedException {
+        long end = System.nanoTime() + patience.toNanos();
+        for (var plug : plugs) {
+            for (var state = State.ON; state != State.OFF;) {
+                var left = Duration.ofNanos(end - System.nanoTime());
+                if (state != State.ON || !left.isPositive()) {
+                    return false;
+                }
+                state = query(plug, left);
+                Thread.sleep(state == State.ON ? BETWEEN_QUERIES : Duration.ZERO);
+            }
+        }
+        return true;
     }
 
     /**
      * Ends it at once with the agent that runs, from any thread; {@link #fence} returns without success. A run that has
      * cut the node off already still switches it on again.
      */
-    public synchronized void stop() {
-        stopped = true;
-        if (running != null) {
-            running.stop();
-        }
+    public void stop() {
+        agents.stop();
     }
 }

@@ -47,6 +47,8 @@ class SwitchingTest {
                 reboot:stuck) exit 1 ;;
                 off:held*) touch "$0.$plug" ;;
                 off:*hangs | reboot:hangs) touch "$0.$plug"; exec sleep 300 ;;
+                off:*cuts) touch "$0.$plug"; exec sh -c 'until [ -e "$0.go" ]; do sleep 0.05; done' "$0" ;;
+                reboot:delays) exec sleep 300 ;;
                 on:waits) until [ -e "$0.go" ]; do sleep 0.05; done ;;
             esac
             """;
@@ -153,6 +155,36 @@ class SwitchingTest {
 
         assertThat(fence("reboot mute_hangs")).isEqualTo(new MethodRun.Outcome(true, true, ""));
         assertThat(calls()).isEqualTo("off mute_hangs, off mute_hangs,");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # plug      | sign of the agent | done
+          mute_cuts | fence_x.mute_cuts | off mute_cuts, on mute_cuts,
+          delays    | fence_x.calls     | reboot delays,
+        """)
+    void theEndOfFencedLetsARebootFinishOnlyIfThePowerIsGone(String plug, String sign, String done) throws Exception {
+        var method = method("reboot " + plug);
+        var outcome = new FutureTask<>(() -> method.fence(switchedOff));
+        Thread.ofVirtual().start(outcome);
+        await().atMost(Duration.ofSeconds(20)).until(() -> Files.exists(folder.resolve(sign)));
+
+        method.stopUnlessOff(Duration.ofSeconds(4));
+        Files.createFile(folder.resolve("fence_x.go"));
+
+        assertThat(outcome.get().success()).isEqualTo(done.contains("on "));
+        assertThat(calls()).isEqualTo(done);
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({"fence_apc, reboot, reboot", "fence_apc, off, off", "fence_ipmilan, reboot, off"})
+    void revivesOnlyTheOutletOfAReboot(String agent, String configured, String done) throws Exception {
+        install(agent, AGENT);
+        var device = new FenceDevice("dev", agent, device(configured + " dark").own(), List.of());
+
+        method(List.of(device)).revivingOutlets().fence(switchedOff);
+
+        assertThat(folder.resolve(agent + ".calls")).hasContent(done + " dark, ");
     }
 
     private void stopWhileSwitchingOff(String plug, boolean hold) throws Exception {

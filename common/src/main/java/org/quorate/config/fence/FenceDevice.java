@@ -22,6 +22,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     private static final Set<String> LEAVE_RUNNING = Set.of("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds",
             "fence_gnbd", "fence_ifmib", "fence_mcdata", "fence_mpath", "fence_sanbox2", "fence_scsi", "fence_vixel");
 
+    /** They switch an outlet, so a machine that they call off has no power, and has lost its memory. */
+    private static final Set<String> SWITCH_OUTLETS = Set.of("fence_apc", "fence_apc_snmp", "fence_cdu",
+            "fence_cyberpower_ssh", "fence_eaton_snmp", "fence_eaton_ssh", "fence_emerson", "fence_eps", "fence_ipdu",
+            "fence_lindypdu", "fence_netio", "fence_raritan", "fence_raritan_px3", "fence_tripplite_snmp", "fence_wti");
+
     public FenceDevice {
         own = List.copyOf(own);
         shared = List.copyOf(shared);
@@ -35,6 +40,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     /** Whether the agent is known to report a suspended machine as off. */
     public boolean callsSuspendedOff() {
         return CALL_SUSPENDED_OFF.contains(agentName());
+    }
+
+    /** Whether the agent is known to cut the mains. A management board also says "off" of a machine that sleeps. */
+    public boolean switchesOutlet() {
+        return SWITCH_OUTLETS.contains(agentName());
     }
 
     /** Whether a node is known to keep running when this has fenced it. */

@@ -15,10 +15,17 @@ import org.quorate.fencing.ReservationKey;
  */
 public final class KnownNodes {
     private final Map<String, NodeConfig> nodes = new ConcurrentHashMap<>();
+    private volatile boolean pair;
 
     /** Takes over what a configuration says. */
     public void learn(ClusterConfig config) {
         ReservationKey.complete(config).forEach(node -> nodes.put(node.name(), node));
+        pair = config.nodes().size() == 2;
+    }
+
+    /** Whether cluster.conf has two nodes. */
+    boolean arePair() {
+        return pair;
     }
 
     /** The methods against a node, in their order; none for one that was never configured here. */

@@ -2,6 +2,7 @@ package org.quorate.fenced.agent;
 
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,12 @@ import org.slf4j.LoggerFactory;
 /** Runs methods against victims, each in a virtual thread of its own; all end with {@link #close}. */
 public final class MethodRuns implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRuns.class);
-    /** For stopped runs to find out what they have switched off. A rejoin waits little longer. */
-    private static final Duration LAST_QUERIES = Duration.ofSeconds(10);
+    /** How long after the end of fenced a device may say that a reboot has cut the power. */
+    private static final Duration POWER_GONE = Duration.ofSeconds(5);
+    /** How long after it such a reboot may end. */
+    private static final Duration REBOOT_OVER = Duration.ofSeconds(10);
+    /** How long after it stopped runs may find out what they have switched off. A rejoin waits little longer. */
+    private static final Duration LAST_QUERIES = Duration.ofSeconds(14);
 
     private final AgentCatalogue catalogue;
     private final KnownNodes nodes;
@@ -60,6 +65,10 @@ public final class MethodRuns implements Closeable {
             return;
         }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result));
+        // In a larger cluster, a node may be kept off on purpose after an override, and no single one is vital.
+        if (nodes.arePair()) {
+            run.revivingOutlets();
+        }
         var plugs = plugs(what);
         plugs.addAll(handover.take(what.victim(), method.get()));
         var earlier = Optional.ofNullable(switching.get(what.victim()));
@@ -199,16 +208,34 @@ public final class MethodRuns implements Closeable {
 
     @Override
     public void close() {
-        running.values().forEach(MethodRun::stop);
+        long began = System.nanoTime();
         asking.values().forEach(StatusCheck::stop);
-        long end = System.nanoTime() + LAST_QUERIES.toNanos();
+        var ending = running.values().stream().map(run -> Thread.ofVirtual().name("end-fencing").start(() -> end(run)))
+                .toList();
+        join(switching.values(), began, REBOOT_OVER);
+        running.values().forEach(MethodRun::stop);
+        join(switching.values(), began, LAST_QUERIES);
+        ending.forEach(Thread::interrupt);
+        join(ending, began, LAST_QUERIES);
+        handover.leave(switchedOff);
+    }
+
+    /** Among more nodes, others may be holding the victim off by now. */
+    private void end(MethodRun run) {
         try {
-            for (var thread : switching.values()) {
-                thread.join(Duration.ofNanos(end - System.nanoTime()));
+            run.stopUnlessOff(nodes.arePair() ? POWER_GONE : Duration.ZERO);
+        } catch (InterruptedException over) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void join(Collection<Thread> threads, long beganNanos, Duration limit) {
+        try {
+            for (var thread : threads) {
+                thread.join(limit.minusNanos(System.nanoTime() - beganNanos));
             }
         } catch (InterruptedException never) {
             Thread.currentThread().interrupt();
         }
-        handover.leave(switchedOff);
     }
 }
