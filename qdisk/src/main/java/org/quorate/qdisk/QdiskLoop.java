@@ -45,7 +45,7 @@ final class QdiskLoop implements Closeable {
     private final StatusFile statusFile;
     private final Scheduling scheduling = new Scheduling();
     private final Executor diskThread = thread("disk");
-    /** Reads cluster.conf and ends the daemon, one thing at a time. */
+    /** Reads cluster.conf and the interfaces, and ends the daemon, one thing at a time. */
     private final Executor controlThread = thread("control");
     /** Completed when the core has given its last effect. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -83,6 +83,9 @@ final class QdiskLoop implements Closeable {
         var effects = core.on(event, now);
         if (event instanceof QdiskEvent.IntervalPassed) {
             statusFile.write(core.report(now));
+            if (initial.arbiter().isEmpty()) {
+                controlThread.execute(() -> loop.tell(new QdiskEvent.CarrierSeen(Carrier.isPresent())));
+            }
         }
         return effects;
     }

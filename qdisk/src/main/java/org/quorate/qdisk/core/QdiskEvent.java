@@ -36,6 +36,9 @@ public sealed interface QdiskEvent {
     /** So many services run on this node now. */
     record ServicesCounted(int running) implements QdiskEvent {}
 
+    /** The interfaces were looked at: whether any of them has a carrier. */
+    record CarrierSeen(boolean any) implements QdiskEvent {}
+
     /** cmand has accepted the {@link QdiskEffect.Lease} of this number. */
     record LeaseAccepted(long number) implements QdiskEvent {}
 

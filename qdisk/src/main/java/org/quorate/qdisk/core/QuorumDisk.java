@@ -40,6 +40,8 @@ public final class QuorumDisk {
     private CmanReply.Partition partition = CmanReply.Partition.NONE;
     /** The number of services on this node, as cmand last told it. */
     private int services;
+    /** Whether any network interface had a carrier at the last look. Heuristics replace that test. */
+    private boolean carrier = true;
     /** Names this start on the disk; replaced after an eviction, which holds for one incarnation. Never 0. */
     private long incarnation;
     /** Never MASTER: {@code election} knows that, and claims only while this is RUNNING. */
@@ -106,6 +108,7 @@ public final class QuorumDisk {
                 lease(now, effects);
             }
             case QdiskEvent.ServicesCounted(var running) -> services = running;
+            case QdiskEvent.CarrierSeen(var any) -> carrier = any || !initial.heuristics().isEmpty();
             case QdiskEvent.LeaseAccepted(var number) -> leases.accepted(number, now);
             case QdiskEvent.Reconfigured(var config, var configuredNodes) -> {
                 live = config;
@@ -390,7 +393,8 @@ public final class QuorumDisk {
         return new StatusBlock(self, incarnation, counter, election.timeout(wanted, now),
                 election.isMaster() ? DiskState.MASTER : state, election.claims() || leases.mayHoldVotes(now),
                 heuristics.score(), initial.maxScore(), network(now), election.granted(), peers.evictions(),
-                Optional.of(new Precedence(services, turns.failed(), live.fencing().watchdog())));
+                Optional.of(new Precedence(carrier ? services : services - Precedence.WITHOUT_CARRIER, turns.failed(),
+                        live.fencing().watchdog())));
     }
 
     private NetworkView network(Moment now) {

@@ -42,6 +42,11 @@ final class Qdiskd {
         process.at(node.now(), () -> on(new QdiskEvent.StopRequested()));
     }
 
+    void carrierSeen(boolean any) {
+        process.at(node.now().plus(QuorumDiskConfig.of(config).orElseThrow().timing().interval()),
+                () -> on(new QdiskEvent.CarrierSeen(any)));
+    }
+
     private void told(CmanEvent event) {
         DiskGroups.servicesIn(event).ifPresent(count -> on(new QdiskEvent.ServicesCounted(count)));
     }

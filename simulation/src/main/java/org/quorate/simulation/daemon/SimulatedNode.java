@@ -147,6 +147,11 @@ public final class SimulatedNode {
         return failingHeuristics;
     }
 
+    /** Its qdiskd sees at the next look whether any interface has a carrier. */
+    public void hasCarrier(boolean any) {
+        qdiskd.ifPresent(one -> one.carrierSeen(any));
+    }
+
     /** The living resource manager. */
     public Optional<Rgmanager> rgmanager() {
         return rgmanager.filter(one -> one.process().isAlive());
