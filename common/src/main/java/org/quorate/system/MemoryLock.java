@@ -1,14 +1,9 @@
 package org.quorate.system;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +12,6 @@ import org.slf4j.LoggerFactory;
  * Keeps this process in memory, with mlockall(2): a daemon that waits for its pages answers late and is taken for dead.
  * A page is locked when it is first used, because the JVM reserves far more than it uses. Children inherit nothing.
  */
-@SuppressWarnings("restricted")
 public final class MemoryLock {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryLock.class);
     /** {@code MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT}. */
@@ -38,7 +32,7 @@ public final class MemoryLock {
                 LOG.warn("not permitted to lock memory, so this node may seem dead when it is short of memory; grant"
                         + " CAP_IPC_LOCK");
             }
-        } catch (Throwable failed) {
+        } catch (RuntimeException failed) {
             LOG.warn("cannot lock memory: {}", failed.toString());
         }
     }
@@ -47,13 +41,12 @@ public final class MemoryLock {
     private static void trimAfterStart() {
         try {
             Thread.sleep(START);
-            var trim = function("malloc_trim", FunctionDescriptor.of(JAVA_INT, JAVA_LONG));
-            int _ = (int) function("munlockall", FunctionDescriptor.of(JAVA_INT)).invokeExact();
-            int _ = (int) trim.invokeExact(0L);
+            CLibrary.call("munlockall");
+            CLibrary.call("malloc_trim", 0);
             if (!lockUnlessLimited()) {
                 LOG.warn("cannot lock memory again; restart the daemon");
             }
-        } catch (Throwable failed) {
+        } catch (InterruptedException | RuntimeException failed) {
             LOG.warn("cannot return unused memory: {}", failed.toString());
         }
     }
@@ -62,28 +55,19 @@ public final class MemoryLock {
      * Under a finite limit, the call may succeed and a later allocation fail, which ends the JVM. So the limit is 0
      * during the call: then it succeeds only for a process that the kernel exempts from the limit.
      */
-    private static boolean lockUnlessLimited() throws Throwable {
-        var limitCall = FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS);
-        var getLimit = function("getrlimit", limitCall);
-        var setLimit = function("setrlimit", limitCall);
-        var lock = function("mlockall", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static boolean lockUnlessLimited() {
         try (var arena = Arena.ofConfined()) {
             MemorySegment limits = arena.allocate(JAVA_LONG, 2);
-            if ((int) getLimit.invokeExact(RLIMIT_MEMLOCK, limits) != 0) {
+            if (CLibrary.call("getrlimit", RLIMIT_MEMLOCK, limits.address()) != 0) {
                 return false;
             }
             long soft = limits.getAtIndex(JAVA_LONG, 0);
             MemorySegment during = arena.allocateFrom(JAVA_LONG, soft == UNLIMITED ? UNLIMITED : 0,
                     limits.getAtIndex(JAVA_LONG, 1));
-            boolean locked = (int) setLimit.invokeExact(RLIMIT_MEMLOCK, during) == 0
-                    && (int) lock.invokeExact(ALL_PAGES_ON_FIRST_USE) == 0;
-            int _ = (int) setLimit.invokeExact(RLIMIT_MEMLOCK, limits);
+            boolean locked = CLibrary.call("setrlimit", RLIMIT_MEMLOCK, during.address()) == 0
+                    && CLibrary.call("mlockall", ALL_PAGES_ON_FIRST_USE) == 0;
+            CLibrary.call("setrlimit", RLIMIT_MEMLOCK, limits.address());
             return locked;
         }
-    }
-
-    private static MethodHandle function(String name, FunctionDescriptor descriptor) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(), descriptor);
     }
 }

@@ -47,7 +47,7 @@ public final class ResourceAgentProcess {
             throw Files.exists(agent) ? new IOException(agent + " is not executable")
                     : new NoSuchFileException(agent.toString());
         }
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(ServiceGroup.enter(call));
         command.add(agent.toString());
         command.add(call.operation());
         command.addAll(call.arguments());
