@@ -52,7 +52,9 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var edit = ClusterEdit.of("<?xml version=\"1.0\"?>\n<cluster name=\"\" config_version=\"1\">\n</cluster>\n"
                 .getBytes(UTF_8)).orElseThrow();
         edit.set(edit.root(), "name", name);
-        edit.append(edit.root(), ClusterDefaults.cman(ClusterDefaults.TRANSPORT, nodes.size(), arbiter.isPresent()));
+        var cman = ClusterDefaults.cman(ClusterDefaults.TRANSPORT, nodes.size(), arbiter.isPresent());
+        // Without a device, nothing else keeps the nodes that an override has left out from starting the services.
+        edit.append(edit.root(), watchdog && fencing.equals(FencePlan.NONE) ? cman.with("wait_for_all", "1") : cman);
         token.ifPresent(timeout ->
                 edit.append(edit.root(), NewElement.of("totem").with("token", Long.toString(timeout.toMillis()))));
         if (arbiter.isPresent()) {
