@@ -63,6 +63,8 @@ meta_data() {
     <!-- Does it answer, too? -->
     <action name="status" depth="10" interval="60" timeout="20"/>
     <action name="monitor" depth="10" interval="60" timeout="20"/>
+    <!-- Puts back an address that has vanished. -->
+    <action name="recover" timeout="20"/>
     <action name="meta-data" timeout="20"/>
     <action name="validate-all" timeout="20"/>
   </actions>
@@ -269,6 +271,37 @@ start() {
     return "$OCF_SUCCESS"
 }
 
+# recover: network managers remove the addresses that they do not know. Any other failure is for the recovery policy.
+recover() {
+    equipped && survey && [ -z "$holder" ] && count_loss || return "$OCF_ERR_GENERIC"
+    # The interface's own address and its link may be away for a moment too.
+    end=$((now + 8))
+    until [ -n "$device" ] && link_suffices "$device" 2> /dev/null || [ "$now" -ge $end ]; do
+        sleep 0.1
+        survey || return "$OCF_ERR_GENERIC"
+        IFS=. read -r now _ < /proc/uptime
+    done
+    start || return
+    ocf_log warn "$address had vanished and is back; a network manager may have removed it"
+}
+
+# count_loss: sets now, and fails at the fifth loss within five minutes. The count then begins anew.
+count_loss() {
+    IFS=. read -r now _ < /proc/uptime
+    losses=$records/ip-losses-$address earlier=''
+    [ ! -r "$losses" ] || read -r earlier < "$losses"
+    set -- "$now"
+    for loss in $earlier; do
+        [ $((now - loss)) -ge 300 ] || set -- "$@" "$loss"
+    done
+    if [ $# -ge 5 ]; then
+        rm -f "$losses"
+        ocf_log err "$address has vanished $# times in five minutes; find the program that removes it"
+        return 1
+    fi
+    mkdir -p "$records" && echo "$*" > "$losses"
+}
+
 # nodad, for IPv6: we have looked for a duplicate ourselves; the kernel would keep the address unusable for seconds.
 add() {
     if [ "$family" = inet ]; then
@@ -395,4 +428,7 @@ equipped() {
 }
 
 set -f
-dispatch "$@"
+case ${1:-} in
+    recover) prepared recover ;;
+    *) dispatch "$@" ;;
+esac

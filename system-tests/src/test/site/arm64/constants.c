@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/rtnetlink.h>
 #include <linux/watchdog.h>
 #include <poll.h>
 #include <sched.h>
@@ -34,6 +35,20 @@ SAME(ArmedDevice, WDIOF_MAGICCLOSE);
 SAME(ArmedDevice, WDIOF_ALARMONLY);
 HOLDS(ArmedDevice_INFO_INTS * sizeof(int) == sizeof(struct watchdog_info));
 HOLDS(ArmedDevice_IDENTITY_OFFSET == offsetof(struct watchdog_info, identity));
+
+SAME(AddressRemovals, AF_NETLINK);
+SAME(AddressRemovals, SOCK_RAW);
+SAME(AddressRemovals, SOCK_CLOEXEC);
+SAME(AddressRemovals, NETLINK_ROUTE);
+SAME(AddressRemovals, RTMGRP_IPV4_IFADDR);
+SAME(AddressRemovals, RTMGRP_IPV6_IFADDR);
+SAME(AddressRemovals, RTM_DELADDR);
+SAME(AddressRemovals, IFA_ADDRESS);
+HOLDS(AddressRemovals_SOCKADDR_BYTES == sizeof(struct sockaddr_nl));
+HOLDS(AddressRemovals_HEADER_BYTES == sizeof(struct nlmsghdr) + sizeof(struct ifaddrmsg));
+
+SAME(ChildProcess, SIGCONT);
+SAME(ChildProcess, SIGSTOP);
 
 SAME(Descriptors, EFD_CLOEXEC);
 SAME(Descriptors, EFD_NONBLOCK);

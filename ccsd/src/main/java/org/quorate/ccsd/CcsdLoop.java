@@ -42,6 +42,7 @@ import org.quorate.ccsd.status.StatusQueries;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
+import org.quorate.health.read.PausedNodes;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -116,9 +117,9 @@ final class CcsdLoop implements Closeable {
         this.core = new Distribution(self, start.active().candidate(), start.basis(), StartupChoice.interrupted(store));
         look();
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell);
+        this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell, loop::runNext);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
-                new NextQuorum(paths), List.of(new LinkRemoval(paths)));
+                new NextQuorum(paths), List.of(new LinkRemoval(paths), new PausedNodes(paths, "ccsd")::dangers));
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);

@@ -133,6 +133,9 @@ final class CmandLoop implements Closeable {
     }
 
     private InternalReply answer(InternalRequest request) {
+        if (request instanceof InternalRequest.SilencesQuery) {
+            return new InternalReply.Silences(core.silentDaemons());
+        }
         return request instanceof InternalRequest.WatchdogQuery ? new InternalReply.Watchdog(core.watchdogProblem())
                 : new InternalReply.Exclusions(core.exclusions());
     }
@@ -160,6 +163,7 @@ final class CmandLoop implements Closeable {
                 }
                 context.halt(ExitStatus.NOT_IN_CLUSTER, why);
             }
+            case MembershipEffect.KillDaemon(var daemon) -> new DaemonKiller(context.paths()).kill(daemon);
             case MembershipEffect.NoteRefusal(var why) -> noteRefusal(why);
             case MembershipEffect.LeaveNow(var why) -> {
                 group.close();

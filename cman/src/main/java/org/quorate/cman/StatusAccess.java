@@ -14,7 +14,8 @@ final class StatusAccess implements ReadOnlyServer.Access<CmanRequest, CmanReply
 
     @Override
     public boolean allowsInternal(InternalRequest request) {
-        return request instanceof InternalRequest.ExclusionsQuery || request instanceof InternalRequest.WatchdogQuery;
+        return request instanceof InternalRequest.ExclusionsQuery || request instanceof InternalRequest.WatchdogQuery
+                || request instanceof InternalRequest.SilencesQuery;
     }
 
     @Override

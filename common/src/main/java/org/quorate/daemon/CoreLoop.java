@@ -41,12 +41,13 @@ public final class CoreLoop<E, F> implements Closeable {
     private final Deque<E> eventQueue = new ArrayDeque<>();
     private final PriorityQueue<Due<E>> timers =
             new PriorityQueue<>(Comparator.comparing(Due<E>::when).thenComparingLong(Due::order));
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final Thread thread;
     private Runnable afterEachEvent = () -> { };
     private long timersSet;
     private boolean closed;
 
-    private record Due<E>(Moment when, long order, E event, boolean queued) {}
+    private record Due<E>(Moment when, long order, E event) {}
 
     /**
      * Makes a loop that does nothing until {@link #start}.
@@ -98,20 +99,22 @@ public final class CoreLoop<E, F> implements Closeable {
         }
     }
 
-    /** Drops an event into the event queue when the moment has come. */
-    public void wakeAt(Moment when, E event) {
-        setTimer(when, event, false);
-    }
-
-    /** The same, but the event goes behind those that wait then: a time-out must not overtake the awaited answer. */
-    public void queueAt(Moment when, E event) {
-        setTimer(when, event, true);
-    }
-
-    private void setTimer(Moment when, E event, boolean queued) {
+    /** Has the loop's thread run a task before its next event. The task may read the core. */
+    public void runNext(Runnable task) {
         lock.lock();
         try {
-            timers.add(new Due<>(when, timersSet++, event, queued));
+            tasks.add(task);
+            changed.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Drops an event into the event queue when the moment has come. */
+    public void wakeAt(Moment when, E event) {
+        lock.lock();
+        try {
+            timers.add(new Due<>(when, timersSet++, event));
             changed.signal();
         } finally {
             lock.unlock();
@@ -120,11 +123,8 @@ public final class CoreLoop<E, F> implements Closeable {
 
     private void run() {
         try {
-            for (E event = next(); event != null; event = next()) {
-                for (F effect : core.apply(event, clock.now())) {
-                    effects.accept(effect);
-                }
-                afterEachEvent.run();
+            for (var work = next(); work != null; work = next()) {
+                work.run();
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
@@ -138,23 +138,29 @@ public final class CoreLoop<E, F> implements Closeable {
         }
     }
 
-    private E next() throws InterruptedException {
+    private Runnable handling(E event) {
+        return () -> {
+            core.apply(event, clock.now()).forEach(effects);
+            afterEachEvent.run();
+        };
+    }
+
+    private Runnable next() throws InterruptedException {
         lock.lock();
         try {
             while (!closed) {
+                if (!tasks.isEmpty()) {
+                    return tasks.remove();
+                }
                 var due = timers.peek();
                 var now = clock.now();
                 if (due != null && !now.isBefore(due.when())) {
                     timers.remove();
-                    if (!due.queued()) {
-                        return due.event();
-                    }
-                    eventQueue.add(due.event());
-                    continue;
+                    return handling(due.event());
                 }
                 if (!eventQueue.isEmpty()) {
                     room.signal();
-                    return eventQueue.remove();
+                    return handling(eventQueue.remove());
                 }
                 if (due == null) {
                     changed.await();

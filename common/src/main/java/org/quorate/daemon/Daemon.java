@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.system.HeapSizing;
 import org.quorate.system.IdleCollector;
+import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.quorate.system.Version;
@@ -94,6 +95,15 @@ public final class Daemon {
         var paths = Paths.ofSystem();
         Logs.begin(name, paths, foreground, debug);
         run(new Context(name, paths, List.copyOf(arguments), debug), starter, reworded);
+    }
+
+    /** The same start, after which the process is locked in memory: its silence would hold up the whole cluster. */
+    public static Starter lockedInMemory(Starter starter) {
+        return context -> {
+            var daemon = starter.start(context);
+            MemoryLock.acquire();
+            return daemon;
+        };
     }
 
     private static void finish(String text) {
@@ -183,6 +193,11 @@ public final class Daemon {
             LOG.warn("cannot remove {}", failed.getMessage());
         }
         pidFile.release();
+    }
+
+    /** Whether the launcher or systemd has started this process, and not a person with {@code -f}. */
+    static boolean isSupervised() {
+        return System.getProperty("quorate.ready") != null || System.getenv("NOTIFY_SOCKET") != null;
     }
 
     /** Says why the start takes long, in the log and to whoever started the daemon. */

@@ -10,6 +10,9 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,11 @@ public record GroupClient<M>(CmanClient client, String group, Messages<M> messag
     /** Joins the group, holding no state. */
     public void join() {
         ask(new CmanRequest.JoinGroup(group, false));
+    }
+
+    /** Tells cmand that the daemon lives. After the first time, it must answer each {@link PulseQuestion} so. */
+    public void pulse(WatchedDaemon self, Pulse.Waits waits) {
+        tell(new Pulse(self, Daemon.isSupervised(), waits).request());
     }
 
     /** Leaves the group. */

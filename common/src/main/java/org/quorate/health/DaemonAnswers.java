@@ -24,18 +24,21 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.pulse.SilentDaemon;
 
 /**
  * The replies of one member's daemons, and its cluster.conf.
  *
  * @param explanations of the services for which {@link #needsExplanation} holds
  * @param hung         the daemons that accept connections and do not answer
+ * @param silent       the daemons of all members that do not answer their cmand
  * @param probes       of the members, as ccsd has collected them
  * @param added        the new services that rgmanager is about to place
  */
 public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, InternalReply.Exclusions exclusions,
         Resources resources, List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
-        Optional<ClusterConfig> config, List<MemberProbes> probes, List<ServiceName> added, ServiceFacts facts) {
+        List<SilentDaemon> silent, Optional<ClusterConfig> config, List<MemberProbes> probes, List<ServiceName> added,
+        ServiceFacts facts) {
     /** How long a failure from which a service has recovered stays a warning. */
     static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -75,7 +78,10 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
         var orders = new OrderProblems(facts.orders(),
                 all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
-        var found = Stream.of(findings.all(), members.all(), new ReplicaProblems(instances).all(), orders.all(),
+        var silences = silent.stream().map(one ->
+                ProblemKind.DAEMON_HANGS.ofNode(one.node().name(), one.daemon().program()).because(one.outlook()));
+        var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).all(),
+                        orders.all(),
                         orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes()).all(),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),

@@ -16,7 +16,7 @@ import org.quorate.wire.internal.Exclusion;
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(), breaches(),
+        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(), breaches(), missedOrders(),
                 answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 pastFailures())
                 .flatMap(some -> some);
@@ -41,6 +41,14 @@ record Findings(DaemonAnswers answers, long nowMs) {
     private Stream<HealthProblem> handsOff() {
         return answers.nodes().stream().filter(node -> answers.facts().handsOff().contains(node.id()))
                 .map(node -> ProblemKind.HANDS_OFF.ofNode(node.name()));
+    }
+
+    private Stream<HealthProblem> missedOrders() {
+        var held = answers.resources().services().services().stream()
+                .filter(one -> one.frozen() || one.is(ServiceState.DISABLED) && one.lastOwner() != 0).findFirst();
+        return answers.config().flatMap(config -> AbsentPeer.of(config, answers.cman().present())).flatMap(peer ->
+                held.map(one -> ProblemKind.ORDERS_MISSED.ofNode(peer.name(), ProblemKind.typed(one.name().text()))))
+                .stream();
     }
 
     private Stream<HealthProblem> breaches() {

@@ -68,6 +68,8 @@ public enum ProblemKind {
             "Make sure that it can reach every running node, then run quorate start {0}."
                     + " If it is off or suspended, boot it"
                     + " afresh; never resume it."),
+    ORDERS_MISSED(Severity.WARNING, "{0} may not know that {1} is stopped or paused",
+            "If it starts alone, it follows its older orders. Let it rejoin before you shut the other node down."),
     MAINTENANCE(Severity.WARNING, "{0} is drained",
             "It takes no services until you run quorate node resume {0}.", "node resume {0}"),
     NO_RGMANAGER(Severity.WARNING, "{0} cannot run services", "rgmanager is stopped or still starting."),
@@ -77,7 +79,8 @@ public enum ProblemKind {
             "Fewer nodes may fail than planned. Read the log of qdiskd, or start cman again for a new disk, once all"
                     + " nodes can reach each other."),
     DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
-    DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}", "Read its log."),
+    DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}",
+            "Look for overload, swapping or a hung disk there, and read its log."),
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
             "Look at the service and its storage there. It is recovered if the check reaches its timeout."),
     LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),

@@ -39,6 +39,11 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
             return this == MAINTENANCE_ON || this == MAINTENANCE_OFF;
         }
 
+        /** Whether it is a stored order that keeps the cluster from starting or recovering something. */
+        public boolean holdsBack() {
+            return this == DISABLE || this == FREEZE || this == BAN || this == UNMANAGE || this == HANDS_OFF;
+        }
+
         /** Whether it ends the pause of a service or node. */
         public boolean endsPause() {
             return this == UNFREEZE || this == HANDS_ON || this == RELEASE;

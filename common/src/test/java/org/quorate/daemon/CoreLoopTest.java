@@ -40,14 +40,14 @@ class CoreLoopTest {
     }
 
     @Test
-    void aQueuedTimerDoesNotOvertakeEventsThatWait() throws Exception {
+    void aTaskOvertakesAllEventsThatWait() throws Exception {
         try (var loop = new CoreLoop<String, String>("test", (event, now) -> List.of(event), effects::add,
                 Clock.MONOTONIC)) {
-            loop.queueAt(Clock.MONOTONIC.now(), "time-out");
             loop.tell("answer");
             loop.wakeAt(Clock.MONOTONIC.now(), "timer");
+            loop.runNext(() -> effects.add("task"));
             loop.start();
-            assertThat(List.of(next(), next(), next())).containsExactly("timer", "answer", "time-out");
+            assertThat(List.of(next(), next(), next())).containsExactly("task", "timer", "answer");
         }
     }
 

@@ -77,6 +77,7 @@ class HealthTest {
             warning  | n3 boots /x, web disabled                            | starts-at-boot
             warning  | n3 newer                                             | release-differs
             warning  | n3 edited                                            | file-differs
+            warning  | silent DLMD                                          | daemon-hangs
             warning  | n3 hung fenced, alone                                | daemon-hangs
             warning  | on n2, n2 waits for fs, alone                        | check-hangs
             warning  | n2 fails STATE_READ_ONLY, n3 fails STATE_FULL        | state-read-only state-full

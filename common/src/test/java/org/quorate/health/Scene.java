@@ -37,6 +37,8 @@ import org.quorate.wire.internal.OrderFacts;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 import org.quorate.wire.internal.TypedDecision;
+import org.quorate.wire.pulse.SilentDaemon;
+import org.quorate.wire.pulse.WatchedDaemon;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
 final class Scene {
@@ -97,6 +99,8 @@ final class Scene {
         return new DaemonAnswers(cman, nodes, new InternalReply.Exclusions(risks), resources(present), explanations(),
                 withheld ? Withheld.from(fencing(self)) : fencing(self),
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
+                after("silent ").map(daemon -> new SilentDaemon(new NodeName("n2"), WatchedDaemon.valueOf(daemon), 5,
+                        SilentDaemon.Remedy.REMOVAL, 120, false)).toList(),
                 Optional.of(config()), NAMES.stream().map(this::probes).toList(),
                 has("added") ? List.of(WEB) : List.of(), withheld ? Withheld.from(facts()) : facts())
                 .status(NOW_MS, text -> withheld ? text : text.replace("hunter2", "..."));

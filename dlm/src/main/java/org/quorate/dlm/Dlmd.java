@@ -42,7 +42,7 @@ public final class Dlmd {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Daemon.main("dlmd", args, "", Dlmd::start);
+        Daemon.main("dlmd", args, "", Daemon.lockedInMemory(Dlmd::start));
     }
 
     private static Closeable start(Context context) throws StartFailure {

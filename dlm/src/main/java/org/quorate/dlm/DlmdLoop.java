@@ -24,6 +24,9 @@ import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.HeapSizing;
 import org.quorate.time.Clock;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +60,7 @@ final class DlmdLoop implements Closeable {
     void start(CmanClient toCman, Peers toPeers) {
         cman = new GroupClient<>(toCman, EpochMembers.GROUP, GroupWire.ALL);
         peers = toPeers;
+        cman.pulse(WatchedDaemon.DLMD, Pulse.Waits.NONE);
     }
 
     LocalRequests programs() {
@@ -120,6 +124,8 @@ final class DlmdLoop implements Closeable {
     }
 
     void told(CmanEvent event) {
+        PulseQuestion.in(event).ifPresent(question ->
+                reactor.execute(() -> cman.pulse(WatchedDaemon.DLMD, core.waits(question))));
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) -> post(new LockEvent.EpochInstalled(epoch));
             case CmanEvent.NodeFenced fenced -> post(new LockEvent.NodeFenced(fenced.node(), fenced.through()));

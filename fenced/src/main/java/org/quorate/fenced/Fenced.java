@@ -29,7 +29,7 @@ public final class Fenced {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Daemon.main("fenced", args, FencedOptions.HELP, Fenced::start);
+        Daemon.main("fenced", args, FencedOptions.HELP, Daemon.lockedInMemory(Fenced::start));
     }
 
     static Closeable start(Context context) throws StartFailure {

@@ -41,6 +41,9 @@ import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +93,7 @@ final class FencedLoop implements Closeable {
         cman = new GroupClient<>(link, DomainView.GROUP, GroupWire.ALL);
         loop.start();
         loop.tell(memory.recall());
+        pulse();
         return this;
     }
 
@@ -124,7 +128,12 @@ final class FencedLoop implements Closeable {
         }
     }
 
+    private void pulse() {
+        loop.runNext(() -> cman.pulse(WatchedDaemon.FENCED, Pulse.Waits.NONE));
+    }
+
     private void heard(CmanEvent.Delivered delivered) {
+        PulseQuestion.in(delivered).ifPresent(_ -> pulse());
         cman.unpack(delivered)
                 .ifPresent(message -> loop.tell(new FenceEvent.Heard(delivered.epoch(), delivered.from(), message)));
     }

@@ -14,6 +14,7 @@ import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.pulse.PulseQuestion;
 
 /** The connection to cmand: epochs and the managers' messages. It lasts as long as this process. */
 final class CmanLink implements Closeable {
@@ -29,6 +30,9 @@ final class CmanLink implements Closeable {
 
         /** Another version of cluster.conf is in force. */
         void configurationActive(int version);
+
+        /** cmand wants a sign of life. */
+        void pulseAsked(PulseQuestion question);
     }
 
     private CmanLink(CmanClient cman, AtomicBoolean closing) {
@@ -60,6 +64,7 @@ final class CmanLink implements Closeable {
             case CmanEvent.NodeFenced fenced ->
                     eventQueue.accept(ServicesEvent.NodeFenced.of(fenced));
             case CmanEvent.Delivered delivered -> {
+                PulseQuestion.in(delivered).ifPresent(others::pulseAsked);
                 ServicesEvent.KeepersRecorded.of(delivered).ifPresent(eventQueue);
                 cman.unpackAll(delivered).forEach(message -> eventQueue.accept(
                         new ServicesEvent.Told(delivered.epoch(), delivered.from().number(), message)));

@@ -47,7 +47,7 @@ final class DlmLocks implements ServiceLocks {
     /** As long as the other: what has room for the one name has room for both. */
     private static final String ARRIVAL = "to=\"";
     private static final String PART = "is=\"";
-    /** A lockspace opens only in a quorate cluster, which may take as long as it likes. */
+    /** A lockspace opens only in a quorate cluster, and a silent dlmd is for cmand to judge. Both can take long. */
     private static final Duration OPENING = Duration.ofDays(1);
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
@@ -93,7 +93,7 @@ final class DlmLocks implements ServiceLocks {
             }
         };
         return new DlmLocks(FrameClient.local(paths.socket("dlmd"), DlmProtocol.LOCAL, Hello.of("rgmanager"),
-                listener), eventQueue, closing);
+                listener, OPENING), eventQueue, closing);
     }
 
     /**
@@ -104,7 +104,7 @@ final class DlmLocks implements ServiceLocks {
     Held adopt() throws IOException {
         try {
             dlm.call(new DlmRequest.OpenLockspace(LOCKSPACE, false), OPENING);
-            var orphans = (DlmReply.Orphans) dlm.call(new DlmRequest.OrphansQuery(LOCKSPACE), ANSWER);
+            var orphans = (DlmReply.Orphans) dlm.call(new DlmRequest.OrphansQuery(LOCKSPACE), OPENING);
             var held = new Held(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
             for (var orphan : orphans.orphans()) {
                 if (orphan.resource().text().startsWith(PART)) {
@@ -137,7 +137,7 @@ final class DlmLocks implements ServiceLocks {
 
     private boolean adopt(int lock, LockResource resource, LockMode mode) throws IOException, RefusedException {
         var answer = dlm.call(new DlmRequest.Lock(lock, resource, mode,
-                LockFlags.of(LockFlag.PERSISTENT, LockFlag.ORPHAN), 0, ValueBlock.ZERO), ANSWER);
+                LockFlags.of(LockFlag.PERSISTENT, LockFlag.ORPHAN), 0, ValueBlock.ZERO), OPENING);
         if (!isGranted(answer)) {
             LOG.warn("cannot adopt the lock {}: {}", resource.text(), answer);
         }

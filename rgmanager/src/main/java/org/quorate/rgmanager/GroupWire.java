@@ -1,6 +1,10 @@
 package org.quorate.rgmanager;
 
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wording.MarkedLayout;
 
@@ -26,4 +30,11 @@ final class GroupWire {
             .with(17, GroupMessage.ShutDown.class);
 
     private GroupWire() {}
+
+    /** Builds the encoders of a move. They would otherwise be built while the first moved service is down. */
+    static void prepare() throws MalformedFrameException {
+        var service = ServiceName.parse("any");
+        ALL.unpack(ALL.pack(new GroupMessage.Ask(1, 1, 1, ServiceRequest.RELOCATE, service, 0, false, false, "")));
+        ALL.unpack(ALL.pack(new GroupMessage.Reply(1, 1, 1, ServiceResult.SUCCESS, 0, "")));
+    }
 }

@@ -33,6 +33,7 @@ import org.quorate.system.Rebooter;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.pulse.PulseQuestion;
 import org.quorate.wire.server.ReadOnlyServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +63,7 @@ public final class Rgmanager {
 
     /** Runs it. */
     public static void main(String[] args) {
-        Daemon.main("rgmanager", args, RgmanagerOptions.HELP, Rgmanager::start);
+        Daemon.main("rgmanager", args, RgmanagerOptions.HELP, Daemon.lockedInMemory(Rgmanager::start));
     }
 
     static Closeable start(Context context) throws StartFailure {
@@ -199,6 +200,11 @@ public final class Rgmanager {
                 }
 
                 @Override
+                public void pulseAsked(PulseQuestion question) {
+                    loop.get().answer(question);
+                }
+
+                @Override
                 public void configurationActive(int version) {
                     Thread.ofVirtual().name("configuration").start(() -> reconfigure(version));
                 }
@@ -231,6 +237,7 @@ public final class Rgmanager {
             var held = locks.adopt();
             tell(new ServicesEvent.Began(left.running(), kept(left), held.services(), held.arrivals(),
                     held.parts(), clean));
+            GroupWire.prepare();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IOException failed) {

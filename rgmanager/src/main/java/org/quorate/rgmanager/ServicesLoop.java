@@ -24,10 +24,14 @@ import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.RunningChecks;
+import org.quorate.rgmanager.watch.ServiceAddresses;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 import org.quorate.wording.Wording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,9 +46,11 @@ final class ServicesLoop implements Closeable {
     private static final int END_MINUTES = 60;
 
     private final CoreLoop<ServicesEvent, ServicesEffect> loop;
+    private final Services core;
     private final LocalRequests localRequests;
     private final RunningChecks checks = new RunningChecks(Clock.MONOTONIC);
     private final AgentRequests agentRequests = new AgentRequests(this::tell);
+    private final ServiceAddresses addresses = new ServiceAddresses(this::tell);
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
@@ -78,7 +84,7 @@ final class ServicesLoop implements Closeable {
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor) {
         var clock = Clock.MONOTONIC;
-        var core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
+        core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
         localRequests = new LocalRequests(this::tell, predictor, checks);
@@ -87,12 +93,18 @@ final class ServicesLoop implements Closeable {
     ServicesLoop start(Links through) {
         links = through;
         loop.start();
+        links.cman().group().pulse(WatchedDaemon.RGMANAGER, Pulse.Waits.NONE);
         return this;
     }
 
     /** Drops an event into the event queue, from any thread. */
     void tell(ServicesEvent event) {
         loop.tell(event);
+    }
+
+    /** Answers ahead of the waiting events: a manager that is behind with them does not hang. */
+    void answer(PulseQuestion question) {
+        loop.runNext(() -> links.cman().group().pulse(WatchedDaemon.RGMANAGER, core.waits(question)));
     }
 
     LocalRequests localRequests() {
@@ -138,6 +150,7 @@ final class ServicesLoop implements Closeable {
                     links.agents().start(caller, links.commands().apply(agent), this::tell);
             case ServicesEffect.RunTheAgent(var service, var agent) -> {
                 checks.began(service, agent);
+                addresses.before(service, agent);
                 links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
                     checks.ended(service);
                     links.processes().after(service, agent, ended.exitCode());
@@ -162,7 +175,6 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.AnswerFacts(long client, var facts) -> localRequests.answer(client, facts);
             case ServicesEffect.AnswerResources(long client, var all) -> localRequests.answer(client, all);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
-            case ServicesEffect.WakeAt(var when, ServicesEvent.ReportsLate late) -> loop.queueAt(when, late);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case ServicesEffect.Say _ -> { /* it is logged */ }
             case ServicesEffect.RunScript run -> links.scripts().start(run, new EventScripts.Listener() {
@@ -245,6 +257,7 @@ final class ServicesLoop implements Closeable {
             Thread.currentThread().interrupt();
         }
         loop.close();
+        addresses.close();
         files.close();
         if (late.isPresent()) {
             throw new IOException(late.get());

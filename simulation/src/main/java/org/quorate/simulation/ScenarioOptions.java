@@ -34,6 +34,11 @@ final class ScenarioOptions {
         select(given, PassingScenario::of);
     }
 
+    @Option(names = "--slow", description = "Daemons pause and launches fail; nothing may be interrupted.")
+    void slow(boolean given) {
+        select(given, SlowScenario::of);
+    }
+
     @Option(names = "--worn", description = "Machines are slow and lose files.")
     void worn(boolean given) {
         select(given, Scenario::worn);

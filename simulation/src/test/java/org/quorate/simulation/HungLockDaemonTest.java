@@ -23,14 +23,14 @@ import org.quorate.simulation.world.WorldEvent;
 
 /**
  * A dlmd hangs, or is not heard by other dlmds, while its node's heartbeats go on: its node is taken out, and the
- * others go on. The token timeout is 2 s.
+ * others go on. Programs keep asking for locks.
  */
 class HungLockDaemonTest {
     private static final Duration BEGIN = Duration.ofSeconds(60);
     private static final Duration TIME = Duration.ofMinutes(2);
-    private static final Pattern KILLING = Pattern.compile("dlmd killing (\\S+): ");
+    private static final Pattern KILLING = Pattern.compile("dlmd (?:killing|on(?=.* is fenced now)) (\\w+)");
 
-    /** Whom dlmds had killed. */
+    /** The nodes that were removed for their dlmd. */
     private final SortedSet<String> killed = new TreeSet<>();
     /** Why nobody was, though somebody hung. */
     private final List<String> spared = new ArrayList<>();
@@ -41,7 +41,7 @@ class HungLockDaemonTest {
                 .eventually(new EveryServiceRuns())
                 .tracedTo(line -> {
                     KILLING.matcher(line).results().forEach(found -> killed.add(found.group(1)));
-                    if (line.contains("not killed")) {
+                    if (line.contains("would lose quorum")) {
                         spared.add(line);
                     }
                 })
@@ -138,6 +138,6 @@ class HungLockDaemonTest {
             });
         });
         assertThat(killed).isEmpty();
-        assertThat(spared).isNotEmpty().first().asString().contains("dlmd of node3", "reboot node3");
+        assertThat(spared).isNotEmpty().first().asString().contains("dlmd on node3", "reboot node3");
     }
 }

@@ -16,6 +16,7 @@ class SeedsTest {
             new Seeds("central processing", 200, Scenario::central),
             new Seeds("lasting faults of a minority", 100, Scenario::lasting),
             new Seeds("slow machines and lost files", 60, Scenario::worn),
+            new Seeds("paused daemons and failing launches", 200, SlowScenario::of),
             new Seeds("vote commands", 60, Scenario::commanded),
             new Seeds("last node standing", 60, Scenario::standing),
             new Seeds("rolling upgrades", 60, Scenario::upgrading),

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ import org.quorate.system.Paths;
 import org.quorate.wire.Messages;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.RecordNumber;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,15 +42,17 @@ public final class CmanLink implements Closeable {
     private final Paths paths;
     private final IntSupplier configuredNodes;
     private final Consumer<CcsdEvent> eventQueue;
+    private final Executor coreThread;
     private final Thread thread;
     private volatile GroupClient<GroupMessage> client;
     /** What cmand has told of the next epoch's voting record; 0 for nothing. */
     private final AtomicLong record = new AtomicLong();
 
-    public CmanLink(Paths paths, IntSupplier configuredNodes, Consumer<CcsdEvent> eventQueue) {
+    public CmanLink(Paths paths, IntSupplier configuredNodes, Consumer<CcsdEvent> eventQueue, Executor coreThread) {
         this.paths = paths;
         this.configuredNodes = configuredNodes;
         this.eventQueue = eventQueue;
+        this.coreThread = coreThread;
         this.thread = Thread.ofVirtual().name("cman-link").unstarted(this::keep);
     }
 
@@ -86,6 +92,7 @@ public final class CmanLink implements Closeable {
         // Known before the first epoch is told, which is answered with a message at once.
         client = new GroupClient<>(connected, Distribution.GROUP, MESSAGES);
         try {
+            pulse();
             connected.subscribe(false);
             connected.joinGroup(Distribution.GROUP, false);
             LOG.info("connected to cmand");
@@ -99,7 +106,13 @@ public final class CmanLink implements Closeable {
         eventQueue.accept(new CcsdEvent.CmanLost());
     }
 
+    private void pulse() {
+        var link = client;
+        coreThread.execute(() -> link.pulse(WatchedDaemon.CCSD, Pulse.Waits.NONE));
+    }
+
     private void hear(CmanEvent event) {
+        PulseQuestion.in(event).ifPresent(_ -> pulse());
         switch (event) {
             case CmanEvent.EpochInstalled(var epoch) ->
                 eventQueue.accept(new CcsdEvent.EpochInstalled(epoch, configuredNodes.getAsInt(), record.getAndSet(0)));

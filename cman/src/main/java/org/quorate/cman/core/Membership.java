@@ -16,6 +16,7 @@ import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.SharedState;
 import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.silence.DaemonWatch;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -41,6 +42,8 @@ import org.quorate.cman.core.watchdog.ResetWaits;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.SilentDaemon;
 
 /**
  * Decides what cmand decides. One thread owns it; nothing in it blocks.
@@ -75,6 +78,7 @@ public final class Membership {
     private final VoteCommands commands;
     private final LeaveProcedure departing;
     private final DeviceRequests device;
+    private final DaemonWatch daemons;
     private final NeighbourWatch neighbour = new NeighbourWatch();
     /** Whether Die was issued; all later events are ignored. */
     private boolean dead;
@@ -101,6 +105,7 @@ public final class Membership {
         commands = new VoteCommands(me, requests);
         departing = new LeaveProcedure(me, requests, ordering);
         device = new DeviceRequests(me, requests, disk);
+        daemons = new DaemonWatch(me, complaints::add);
     }
 
     /** The epoch in force here; {@link Epoch#NONE} before the first. */
@@ -111,6 +116,11 @@ public final class Membership {
     /** The nodes that an override has left out, and those that one would leave out now. */
     public List<Exclusion> exclusions() {
         return me.agreement().map(Agreement::exclusions).orElse(List.of());
+    }
+
+    /** The daemons of all members that do not answer. */
+    public List<SilentDaemon> silentDaemons() {
+        return daemons.silent();
     }
 
     /** Why the configured watchdog cannot be used; else empty. */
@@ -156,6 +166,7 @@ public final class Membership {
             case MembershipEvent.KillOverdue(var peer, var why) -> ordering.isMember(peer)
                     ? rounds.complain(List.of(new Complaint(peer, why)), now)
                     : List.of();
+            case MembershipEvent.PulseDue() -> daemons.look(isAtRest(), now);
             case MembershipEvent.NeighbourDue(var epoch) -> lookAfter(epoch, now);
             case MembershipEvent.ConfirmationOverdue() -> confirmation.overdue(now);
             case ShutdownOverdue(var attempt) -> departing.overdue(attempt);
@@ -238,6 +249,9 @@ public final class Membership {
                 confirmations.heard(from, confirmed);
                 yield List.of();
             }
+            // During an exchange, the epoch may count the votes of nodes that are gone. The agreement comes again.
+            case CmanMessage.RemovalAgreed _ when !isAtRest() -> List.of();
+            case CmanMessage.OfSilence silence -> daemons.hear(from, silence, now);
             case CmanMessage.Submit submit -> ordering.hear(from, submit).map(List::of).orElse(List.of());
             case Ordered ordered -> ordering.takeIfNext(from, ordered) && !confirmation.silences(ordered.group())
                     ? deliver(ordered)
@@ -275,7 +289,7 @@ public final class Membership {
             case CmanMessage.Submit _, Ordered _, CmanMessage.LeaveHeard _, CmanMessage.Kill _, CmanMessage.Activate _,
                     CmanMessage.Stored _, CmanMessage.AskStored _, CmanMessage.AskConfirmation _,
                     CmanMessage.Confirmed _, CmanMessage.StillStoring _, CmanMessage.Summary _,
-                    CmanMessage.UsesVersion _ -> List.of();
+                    CmanMessage.UsesVersion _, CmanMessage.OfSilence _ -> List.of();
         };
     }
 
@@ -390,6 +404,7 @@ public final class Membership {
 
     private List<MembershipEffect> lose(long client, Moment now) {
         requests.gone(client);
+        daemons.gone(client);
         commands.clientGone(client);
         disk.clientGone(client);
         var groups = me.groups().of(client);
@@ -420,6 +435,8 @@ public final class Membership {
                 me.voting().runs(running);
                 yield List.of();
             }
+            case CmanRequest.Send send when send.group().equals(Pulse.GROUP) ->
+                Pulse.in(send).map(pulse -> daemons.heard(asked.client(), pulse, now)).orElse(List.of());
             case CmanRequest.Send send -> requests.send(asked, send);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);

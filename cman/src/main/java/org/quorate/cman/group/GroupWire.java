@@ -20,7 +20,10 @@ final class GroupWire {
             .with(15, CmanMessage.Confirmed.class)
             .with(16, CmanMessage.StillStoring.class)
             .with(17, CmanMessage.Summary.class)
-            .with(18, CmanMessage.UsesVersion.class);
+            .with(18, CmanMessage.UsesVersion.class)
+            .with(19, CmanMessage.Silences.class)
+            .with(20, CmanMessage.Awaits.class)
+            .with(21, CmanMessage.RemovalAgreed.class);
 
     private GroupWire() {}
 }

@@ -5,8 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.exclusive.ExclusiveObject;
@@ -23,8 +21,7 @@ import org.quorate.config.xml.Problems;
 final class ExclusiveRules {
     private final Element cluster;
     private final Problems problems;
-    /** The resources that references can mean, by type and name. */
-    private final Map<String, Element> shared = new HashMap<>();
+    private final Definitions definitions;
 
     /** A place where a service has an object. */
     private record Use(String service, Element element, Element definition, ExclusiveObject object) {}
@@ -32,8 +29,7 @@ final class ExclusiveRules {
     ExclusiveRules(Problems problems, Element cluster) {
         this.problems = problems;
         this.cluster = cluster;
-        cluster.children("rm").flatMap(rm -> rm.children("resources")).flatMap(all -> all.children().stream())
-                .forEach(one -> shared.putIfAbsent(typeOf(one) + ":" + ResourceNaming.nameOf(one), one));
+        definitions = new Definitions(cluster);
     }
 
     void check(Collection<ServiceSettings> services) {
@@ -48,12 +44,12 @@ final class ExclusiveRules {
     }
 
     private void checkMount(Element mount) {
-        if (typeOf(mount).equals("clusterfs")) {
+        if (Definitions.typeOf(mount).equals("clusterfs")) {
             checkType(mount, Mounts.CLUSTER_TYPES, "a cluster file system");
             Mounts.optionWithoutLocks(mount.attribute("options", "")).ifPresent(option -> problems.error(mount,
                     "mount-unlocked", "option " + Problem.quoted(option) + " of " + subject(mount)
                             + " bypasses the cluster locks", "remove it, or mount on one node with <fs>"));
-        } else if (typeOf(mount).equals("netfs")) {
+        } else if (Definitions.typeOf(mount).equals("netfs")) {
             checkType(mount, Mounts.NETWORK_TYPES, "a file system that netfs mounts");
         }
     }
@@ -93,7 +89,7 @@ final class ExclusiveRules {
     private void checkClusterDevices(Collection<ServiceSettings> services, List<Use> uses) {
         var mounts = new HashMap<ExclusiveObject, Element>();
         services.stream().flatMap(service -> ServiceSettings.subtree(service.use())).forEach(element ->
-                ExclusiveObject.clusterDevice(element.name(), name -> definitionOf(element).attribute(name, ""))
+                ExclusiveObject.clusterDevice(element.name(), name -> definitions.of(element).attribute(name, ""))
                         .ifPresent(device -> mounts.putIfAbsent(device, element)));
         for (var use : uses) {
             Optional.ofNullable(mounts.get(use.object())).ifPresent(mount -> problems.error(use.element(),
@@ -103,21 +99,13 @@ final class ExclusiveRules {
         }
     }
 
-    private Element definitionOf(Element resource) {
-        return resource.attribute("ref").map(name -> shared.get(typeOf(resource) + ":" + name)).orElse(resource);
-    }
-
     private Stream<Use> uses(ServiceSettings service, Stream<Element> elements) {
         return elements.flatMap(element -> {
-            var definition = definitionOf(element);
+            var definition = definitions.of(element);
             return ExclusiveObject.of(element.name(), ResourceNaming.nameOf(element),
                             parameter -> definition.attribute(parameter, ""))
                     .map(object -> new Use(service.name(), element, definition, object)).stream();
         });
-    }
-
-    private static String typeOf(Element resource) {
-        return resource.name().toLowerCase(Locale.ROOT);
     }
 
     private static String subject(Element resource) {

@@ -126,10 +126,12 @@ public final class StatusReader implements Closeable {
         var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
+        var silent = cmanInternal.ask(new InternalRequest.SilencesQuery(), InternalReply.Silences.class)
+                .map(InternalReply.Silences::all).orElse(List.of());
         var onDisk = parsed.join();
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
-                fencing.orElse(FenceReply.Failures.NONE), hung, active.or(() -> onDisk), readiness.latest(),
+                fencing.orElse(FenceReply.Failures.NONE), hung, silent, active.or(() -> onDisk), readiness.latest(),
                 added.in(resources.services(), nowMs), facts).status(nowMs, scrub);
     }
 

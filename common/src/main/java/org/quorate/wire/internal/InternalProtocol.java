@@ -25,7 +25,8 @@ public final class InternalProtocol {
                     .with(FIRST + 7, InternalRequest.FactsQuery.class)
                     .with(FIRST + 8, InternalRequest.TestDraft.class)
                     .with(FIRST + 9, InternalRequest.ResourcesQuery.class)
-                    .with(FIRST + 10, InternalRequest.ChangeQuery.class),
+                    .with(FIRST + 10, InternalRequest.ChangeQuery.class)
+                    .with(FIRST + 11, InternalRequest.SilencesQuery.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
                     .with(FIRST + 1, InternalReply.Probes.class)
@@ -36,7 +37,8 @@ public final class InternalProtocol {
                     .with(FIRST + 6, InternalReply.Facts.class)
                     .with(FIRST + 7, InternalReply.DraftTests.class)
                     .with(FIRST + 8, InternalReply.Resources.class)
-                    .with(FIRST + 9, InternalReply.ChangeState.class),
+                    .with(FIRST + 9, InternalReply.ChangeState.class)
+                    .with(FIRST + 10, InternalReply.Silences.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */
     public static final Refused UNKNOWN = new Refused("ENOTSUP", "this daemon does not know the request",

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.wire.pulse.SilentDaemon;
 
 /** The reply to an {@link InternalRequest}. */
 public sealed interface InternalReply {
@@ -21,6 +22,13 @@ public sealed interface InternalReply {
 
     /** Why the configured watchdog cannot be used; empty if it can, or none is configured. */
     record Watchdog(String problem) implements InternalReply {}
+
+    /** The daemons of all members that do not answer. */
+    record Silences(List<SilentDaemon> all) implements InternalReply {
+        public Silences {
+            all = List.copyOf(all);
+        }
+    }
 
     /** When fenced has tested the devices, and which it cannot test, as in {@link MemberProbes}. */
     record FenceTests(long testedMillis, Map<String, String> untestable) implements InternalReply {}

@@ -19,6 +19,9 @@ public sealed interface InternalRequest {
     /** Asks cmand for {@link InternalReply.Watchdog}. */
     record WatchdogQuery() implements InternalRequest {}
 
+    /** Asks cmand for {@link InternalReply.Silences}. */
+    record SilencesQuery() implements InternalRequest {}
+
     /** Asks fenced for {@link InternalReply.FenceTests}. */
     record FenceTestsQuery() implements InternalRequest {}
 

@@ -18,6 +18,7 @@ import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
+import org.quorate.health.read.PausedNodes;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.whatif.Plan;
@@ -170,7 +171,9 @@ public final class NodeConfiguration {
             }
             var services = Impact.of(effect, now);
             notices.addAll(services.notices());
-            return new Impact(refusals, change.dangers(), notices, services.services());
+            var dangers = new ArrayList<>(change.dangers());
+            dangers.addAll(new PausedNodes(paths, "ricci").dangers(now, change.next()));
+            return new Impact(refusals, dangers, notices, services.services());
         } catch (RefusedException refused) {
             return new Impact(List.of(refused.refused().line()), List.of(), List.of(), List.of());
         }

@@ -1,6 +1,5 @@
 package org.quorate.dlm.core;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,24 +12,24 @@ import org.quorate.dlm.core.message.GroupMessage.Present;
  * Without which dlmds the others could go on, by what all have said in a round of the roll call. All members compute it
  * from the same answers, so that two which do not hear each other never take one another out.
  *
- * @param nodes      whose dlmds hold up the others
- * @param areSilent  whether they say nothing at all; else they speak, but not all hear them
+ * @param nodes whose dlmds speak, but are not heard by all
  */
-record Absentees(SortedSet<NodeId> nodes, boolean areSilent) {
-    static Absentees of(SortedMap<NodeId, Present> answers, Collection<NodeId> answeredBefore) {
+record Absentees(SortedSet<NodeId> nodes) {
+    static Absentees of(SortedMap<NodeId, Present> answers) {
         // Who is behind keeps those waiting that are ahead: only whom the last ones wait for is the cause.
-        int behind = answers.values().stream().mapToInt(Present::stage).min().orElse(0);
+        int behind = lowestStage(answers);
         var missed = new TreeMap<NodeId, SortedSet<NodeId>>();
-        var silent = new TreeSet<NodeId>();
         answers.forEach((node, said) -> said.silent().stream().filter(_ -> said.stage() == behind).forEach(other -> {
             if (answers.containsKey(other)) {
                 missed.computeIfAbsent(node, _ -> new TreeSet<>()).add(other);
                 missed.computeIfAbsent(other, _ -> new TreeSet<>()).add(node);
-            } else if (!answeredBefore.contains(other)) {
-                silent.add(other);
             }
         }));
-        return silent.isEmpty() ? new Absentees(unheard(missed, answers), false) : new Absentees(silent, true);
+        return new Absentees(unheard(missed, answers));
+    }
+
+    static int lowestStage(SortedMap<NodeId, Present> answers) {
+        return answers.values().stream().mapToInt(Present::stage).min().orElse(0);
     }
 
     /**

@@ -37,6 +37,8 @@ import org.quorate.dlm.core.state.UnfencedNodes;
 import org.quorate.dlm.core.state.UserClass;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
 
 /** The lock daemon of one node: clients' requests and other dlmds' messages come in, answers and messages go out. */
 public final class LockDaemon {
@@ -341,6 +343,20 @@ public final class LockDaemon {
     private void sweep() {
         sweeping = false;
         masters.sweep();
+    }
+
+    /** The answer for cmand. It looks at the locks only while another dlmd is silent. */
+    public Pulse.Waits waits(PulseQuestion question) {
+        return new Pulse.Waits(question.silent().stream().filter(this::holdsUpALock).toList(), rollCall.absent(),
+                false);
+    }
+
+    private boolean holdsUpALock(NodeId node) {
+        var dlmds = recovery.roster().members().keySet();
+        return recovery.isQuorate() && dlmds.contains(node) && (masters.isBlockedBy(node) || localLocks.all().stream()
+                .filter(lock -> lock.phase != LocalLock.Phase.IDLE).anyMatch(lock -> !recovery.isOpen()
+                        || node.equals(lock.master == null ? Rendezvous.directoryOf(lock.resource, dlmds)
+                                : lock.master)));
     }
 
     /** The lockspaces in use on this node, sorted. Cheap enough to ask after each event. */

@@ -230,6 +230,15 @@ final class Masters {
         return victims.isEmpty() ? 0 : (int) resources.values().stream().filter(m -> !m.frozenUntil.isEmpty()).count();
     }
 
+    /** Whether a request of another node waits here for a lock of this node to be released. */
+    boolean isBlockedBy(NodeId node) {
+        return resources.values().stream().filter(queues -> queues.size() > 1).map(LockQueues::all).anyMatch(copies ->
+                copies.stream().filter(copy -> copy.id().node().equals(node) && copy.granted != LockMode.IV)
+                        .map(copy -> copy.granted).distinct().anyMatch(held -> copies.stream().anyMatch(other ->
+                                other.isQueued() && !other.id().node().equals(node)
+                                        && !other.requested.isCompatibleWith(held))));
+    }
+
     /** A victim is fenced: its locks go, and what waited for it alone goes on. */
     LockEffect.Freed free(NodeId node) {
         int thawed = 0;

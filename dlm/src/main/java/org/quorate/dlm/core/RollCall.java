@@ -17,15 +17,16 @@ import org.quorate.dlm.core.state.Outbox;
 import org.quorate.time.Moment;
 
 /**
- * Finds the dlmd that keeps all others waiting while its node's heartbeats go on: it hangs, or its connections do not
- * come through. Such a node is taken out of the cluster, and the others go on once it is fenced.
+ * Finds the dlmd that lives, but whose connections do not come through. Its node is taken out of the cluster, and the
+ * others go on once it is fenced. A dlmd that says nothing at all is for cmand to judge.
  *
  * <p>Whoever waits and hears nothing for a round calls the roll through cmand; every dlmd that lives answers. The first
  * word of the third round, and of each after it, is the moment in which all judge the round before, in the same place
- * of the common order. So a node has two rounds to say that it lives, and all come to the same result.
+ * of the common order. So all come to the same result. They judge only after two rounds in which every dlmd has
+ * answered, because one that was paused needs time to catch up.
  *
  * <p>Each epoch begins the roll call anew, so a node that keeps failing could shield one that nobody reaches. Once a
- * dlmd is overdue over many epochs, the first rounds are short. Those are judged only if every dlmd has answered.
+ * dlmd is overdue over many epochs, the first rounds are short.
  */
 final class RollCall {
     /** The extra time for the first exchange with a dlmd. */
@@ -61,10 +62,8 @@ final class RollCall {
     private boolean complained;
     /** The round that was called last in this epoch, 0 for none. */
     private int round;
-    /** When {@link #round} began here; changes together with it. */
-    private Moment began = Moment.START;
-    /** When the round before began here. */
-    private Moment earlierBegan = Moment.START;
+    /** Whether every dlmd had answered in the round before, when that ended. */
+    private boolean earlierComplete;
     /** The answers in {@link #round}; empty while that is 0. */
     private SortedMap<NodeId, Present> answers = new TreeMap<>();
     /** The answers in the round before, late ones included. */
@@ -99,11 +98,12 @@ final class RollCall {
         warned = "";
         complained = false;
         round = 0;
+        earlierComplete = false;
         answers = new TreeMap<>();
         earlier = new TreeMap<>();
     }
 
-    /** Keeps a look pending while there are peers, so that a hung dlmd is found before anybody needs it. */
+    /** Keeps a look pending while there are peers, so that a blocked port is found before anybody needs it. */
     void keepLooking(Moment now) {
         if (recovery.isOpen()) {
             connections.allMet();
@@ -207,13 +207,12 @@ final class RollCall {
         if (said.round() == round - 1) {
             earlier.put(from, said);
         } else if (said.round() == round + 1) {
-            // In the first round of a complaint, the others have not tested their own connections yet.
-            if (earlier.values().stream().anyMatch(answer -> !answer.silent().isEmpty()) && allHadTheirSay(now)) {
+            boolean complete = answers.keySet().containsAll(recovery.roster().nodes());
+            if (complete && earlierComplete && isStuck()) {
                 judge();
             }
             round++;
-            earlierBegan = began;
-            began = now;
+            earlierComplete = complete;
             earlier = answers;
             answers = new TreeMap<>();
             if (!from.equals(outbox.self())) {
@@ -229,14 +228,22 @@ final class RollCall {
         }
     }
 
-    /** Whether all have answered, or the last two rounds were whole ones. */
-    private boolean allHadTheirSay(Moment now) {
-        return answers.keySet().containsAll(recovery.roster().nodes())
-                || !now.isBefore(earlierBegan.plus(length).plus(length.dividedBy(2)));
+    /**
+     * In the first round of a complaint, the others have not tested their own connections yet. And a dlmd that has just
+     * got further is still missed by those who were ahead of it.
+     */
+    private boolean isStuck() {
+        return earlier.values().stream().anyMatch(answer -> !answer.silent().isEmpty())
+                && Absentees.lowestStage(earlier) == Absentees.lowestStage(answers);
+    }
+
+    /** The dlmds that keep this one waiting, and do not answer the roll call either. */
+    List<NodeId> absent() {
+        return silent.stream().filter(node -> !answers.containsKey(node) && !earlier.containsKey(node)).toList();
     }
 
     private void judge() {
-        var absent = Absentees.of(answers, earlier.keySet());
+        var absent = Absentees.of(answers);
         if (absent.nodes().isEmpty() || absent.nodes().contains(outbox.self())) {
             return;
         }
@@ -255,12 +262,9 @@ final class RollCall {
     }
 
     private String why(List<NodeName> names, Absentees absent) {
-        return absent.areSilent()
-                ? "locking is blocked: dlmd of " + text(names) + " has not answered for "
-                        + length.multipliedBy(2).toSeconds() + " s, though its heartbeats arrive"
-                : "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
-                        + " heartbeats arrive; " + connections.faultTowards(absent.nodes()).map(LinkState::text)
-                                .orElse("dlmd.log on these nodes says why");
+        return "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
+                + " heartbeats arrive; " + connections.faultTowards(absent.nodes()).map(LinkState::text)
+                        .orElse("dlmd.log on these nodes says why");
     }
 
     private static String text(List<NodeName> names) {

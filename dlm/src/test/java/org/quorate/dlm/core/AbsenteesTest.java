@@ -14,24 +14,20 @@ import org.quorate.dlm.core.message.GroupMessage.Present;
 
 /** The choice of the node to remove after a roll call: NODE@STAGE misses NODES; a newcomer has no locks. */
 class AbsenteesTest {
-    @ParameterizedTest(name = "{4}")
+    @ParameterizedTest(name = "{2}")
     @CsvSource(delimiter = '|', textBlock = """
-        # answers                            | before | out | silent | because
-          1@1 3; 2@1 3                       | 1 2    | 3   | true   | node 3 hangs
-          1@1 3; 2@1 3                       | 1 2 3  |     | false  | node 3 has just answered: it may be slow
-          1@1 3; 2@2 1                       | 1 2    | 3   | true   | node 2 is ahead and waits for 1, that waits for 3
-          1@4 3; 2@4                         | 1 2    | 3   | true   | node 3 hangs with locks that only node 1 wants
-          1@1 2 3                            | 1      | 2 3 | true   | two of three hang
-          1@1 2; 2@1 1                       | 1 2    | 2   | false  | two do not hear each other: the lower id stays
-          1@1 2; 2@2                         | 1 2    | 2   | false  | only one direction is cut
-          1@1 2; 2@1 1 3; 3@1 2              | 1 2 3  | 2   | false  | node 2 hears nobody
-          1@1; 2@2 1                         | 1 2    |     | false  | node 1 is slow, and gets on
-          1@1 3 4; 2@1 3 4; 3@1 1 2; 4@1 1 2 | 1 2 3 4 | 3 4 | false | a cut in the middle
-          1@1 2; 2@1 1; new 1                | 1 2    | 1   | false  | a newcomer behind a firewall goes
-          1@1; 2@1                           | 1 2    |     | false  | nobody misses anybody
+        # answers                            | out | because
+          1@1 3; 2@1 3                       |     | node 3 says nothing, which is for cmand to judge
+          1@1 3; 2@2 1; 3@1                  | 3   | node 2 is ahead and waits for 1, that waits for 3
+          1@1 2; 2@1 1                       | 2   | two do not hear each other: the lower id stays
+          1@1 2; 2@2                         | 2   | only one direction is cut
+          1@1 2; 2@1 1 3; 3@1 2              | 2   | node 2 hears nobody
+          1@1; 2@2 1                         |     | node 1 is slow, and gets on
+          1@1 3 4; 2@1 3 4; 3@1 1 2; 4@1 1 2 | 3 4 | a cut in the middle
+          1@1 2; 2@1 1; new 1                | 1   | a newcomer behind a firewall goes
+          1@1; 2@1                           |     | nobody misses anybody
         """)
-    void findsTheBlockingNodeFromTheAnswers(String answers, String before, String out, boolean silent,
-            String because) {
+    void findsTheBlockingNodeFromTheAnswers(String answers, String out, String because) {
         var said = new TreeMap<NodeId, Present>();
         var parts = answers.split("; new ");
         var newcomers = nodes(parts.length > 1 ? parts[1] : "");
@@ -41,8 +37,8 @@ class AbsenteesTest {
             said.put(node, new Present(2, Integer.parseInt(words[1]), !newcomers.contains(node),
                     List.copyOf(nodes(words.length > 2 ? words[2] : ""))));
         }
-        var found = Absentees.of(said, nodes(before));
-        assertThat(found).as(because).isEqualTo(new Absentees(new TreeSet<>(nodes(out)), silent));
+        var found = Absentees.of(said);
+        assertThat(found).as(because).isEqualTo(new Absentees(new TreeSet<>(nodes(out))));
     }
 
     private static Collection<NodeId> nodes(String numbers) {

@@ -12,18 +12,19 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.wire.pulse.Pulse;
 
 /** Three dlmds with the default token timeout. None holds a lock. */
 class RollCallTest {
     private final ScriptedCluster cluster = new ScriptedCluster(ScriptedCluster.USUAL);
 
     @Test
-    void findsAHungDaemonThatNobodyNeeds() {
+    void leavesAHungDaemonToCmand() {
         assertThat(killsAfter(61)).isEmpty();
         assertThat(cluster.take(LockEffect.Say.class)).as("roll calls on an ordinary day").isEmpty();
         cluster.hang(3);
-        assertThat(killsAfter(14)).isEmpty();
-        assertThat(killsAfter(6)).isNotEmpty().allMatch(line -> line.contains("dlmd of node3 has not answered"));
+        assertThat(killsAfter(300)).isEmpty();
+        assertThat(cluster.waits(1, 3)).isEqualTo(new Pulse.Waits(List.of(), List.of(new NodeId(3)), false));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -46,7 +47,7 @@ class RollCallTest {
     void theExtraTimeEndsWithTheFirstExchange() {
         joinUnreached(LinkState.HANDSHAKING);
         cluster.block((_, _) -> false);
-        cluster.hang(3);
+        cluster.block((from, to) -> from != 3 && to == 3);
         assertThat(killsAfter(20)).isNotEmpty();
     }
 

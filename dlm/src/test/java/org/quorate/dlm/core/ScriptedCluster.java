@@ -27,6 +27,8 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.time.Timeline;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
 
 /** Three cores whose messages arrive at once and in order. Each node has the lockspace open for client 1. */
 final class ScriptedCluster {
@@ -164,6 +166,11 @@ final class ScriptedCluster {
     /** Removes the answers so far, and returns those about locks as "NUMBER STATUS". */
     List<String> results() {
         return replies(DlmReply.Completed.class).stream().map(done -> done.lock() + " " + done.status()).toList();
+    }
+
+    /** What a node tells its cmand while another one's dlmd is silent. */
+    Pulse.Waits waits(int node, int silent) {
+        return daemons.get(node).waits(new PulseQuestion(List.of(new NodeId(silent)), List.of()));
     }
 
     int locksOn(int node) {

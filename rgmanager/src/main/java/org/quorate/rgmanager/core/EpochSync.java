@@ -44,7 +44,6 @@ public final class EpochSync {
     private final Replication replication;
     private final HandsOffNode handsOff;
     private final Probes probes;
-    private final ReportDeadline deadline;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
@@ -66,7 +65,6 @@ public final class EpochSync {
         this.replication = replication;
         this.maintenance = maintenance;
         notices = new Notices(context);
-        deadline = new ReportDeadline(context);
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;
@@ -101,15 +99,12 @@ public final class EpochSync {
                     context.configuration().maintained().contains(context.self()), attributes));
             exchange = Optional.of(reports);
             context.tell(summarizes ? reports.summary() : reports.report());
-            deadline.begin(reports);
         }
     }
 
-    /** The managers may have waited too long for one that says nothing. */
-    void late(long epoch, int round) {
-        if (hears(epoch) && !exchange.orElseThrow().isComplete()) {
-            deadline.late(exchange.orElseThrow(), round);
-        }
+    /** The managers whose reports this one waits for. */
+    List<Integer> missing() {
+        return exchange.filter(one -> !one.isComplete()).map(ReportCollection::missing).orElse(List.of());
     }
 
     /** Another epoch is in force: nothing that was said before counts. */
@@ -123,7 +118,6 @@ public final class EpochSync {
                 && victims.stream().anyMatch(context.members().managers()::containsKey)) {
             discardRecords();
         }
-        deadline.install(epoch);
         context.agreed(false);
         exchange = Optional.empty();
     }
@@ -152,7 +146,6 @@ public final class EpochSync {
             return;
         }
         running.hear(from, message).forEach(context::tell);
-        deadline.follow(running);
         if (running.isComplete()) {
             agree(running.reports());
         }

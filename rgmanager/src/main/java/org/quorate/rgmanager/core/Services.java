@@ -23,10 +23,13 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.EarlyChecks;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
 
 /**
  * Decides which services run on this member, and sees to it: what is left behind is cleaned up, then the manager takes
@@ -37,10 +40,11 @@ import org.quorate.time.Moment;
 public final class Services {
     /** A configuration that comes at a bad moment is looked at again so much later. */
     private static final Duration CONFIGURED_AGAIN = Duration.ofSeconds(1);
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
 
     private final CoreContext context;
     private final PeerCalls peerCalls;
-    private final ManagerWatch managers;
+    private final ManagerWaits waits;
     private final Workers workers;
     private final EventMaster events;
     private final RequestRouter router;
@@ -76,7 +80,6 @@ public final class Services {
     public Services(int self, ServiceConfiguration configuration, Moment now, long wallSeconds) {
         context = new CoreContext(self, configuration, now, wallSeconds);
         peerCalls = new PeerCalls(context);
-        managers = new ManagerWatch(context, peerCalls);
         workers = new Workers(context, peerCalls, new Worker.Endings() {
             @Override
             public void ended(ServiceName service, Job job, Answer answer) {
@@ -111,6 +114,7 @@ public final class Services {
         shutdown = new JointShutdown(context, router, answers);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
                 replication, orders, handsOff, probes);
+        waits = new ManagerWaits(context, peerCalls, workers, agreement);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part, handsOff);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
     }
@@ -142,7 +146,6 @@ public final class Services {
             case ServicesEvent.PartGranted(var part, long number) -> context.parts().granted(part, number);
             case ServicesEvent.PartRefused(var part, long number, var why) ->
                     context.parts().refused(part, number, why);
-            case ServicesEvent.ReportsLate(long epoch, int round) -> agreement.late(epoch, round);
             case ServicesEvent.AgentEnded ended -> agentEnded(ended);
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
             case ServicesEvent.Ordered(long client, ServiceOrder.ShutDown(var nodes)) -> shutdown.asked(client, nodes);
@@ -158,7 +161,10 @@ public final class Services {
                     context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
             case ServicesEvent.ClusterLost(var why) -> clusterLost(why);
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checks().due();
-            case ServicesEvent.ProcessExited(var service, var node) -> workers.of(service).processExited(node);
+            case ServicesEvent.ProcessExited(var service, var node) ->
+                    workers.of(service).checkEarly(node, EarlyChecks.Sign.PROCESS_EXITED);
+            case ServicesEvent.AddressRemoved(var service, var node) ->
+                    workers.of(service).checkEarly(node, EarlyChecks.Sign.ADDRESS_REMOVED);
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockWait().late(number);
             case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() -> {
                 // These are handled below, as after every event.
@@ -233,6 +239,11 @@ public final class Services {
                         && wait.reason() == Target.Reason.BUSY).map(target -> service + ": " + target)).toList();
     }
 
+    /** The answer for cmand, between two events. */
+    public Pulse.Waits waits(PulseQuestion question) {
+        return waits.answer(question);
+    }
+
     /** The state that this manager shares with the others, for predictions. */
     public ManagerSnapshot snapshot() {
         return ManagerSnapshot.of(context);
@@ -245,15 +256,15 @@ public final class Services {
 
     private void begin(ServicesEvent.Began began) {
         leftBehind.begin(began);
-        context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());
+        context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
     }
 
     private void watch() {
-        managers.look();
+        waits.probe();
         probes.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();
-        context.wake(ManagerWatch.INTERVAL, new ServicesEvent.WatchDue());
+        context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
     }
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
@@ -281,7 +292,6 @@ public final class Services {
     }
 
     private void told(long epoch, int from, GroupMessage message) {
-        managers.heard(from);
         if (!agreement.hears(epoch)) {
             return;
         }
@@ -294,9 +304,6 @@ public final class Services {
                 fencing.written(from, write);
             }
             case GroupMessage.Ask ask -> {
-                if (from == context.self()) {
-                    managers.delivered(ask.id());
-                }
                 ask.calls().forEach(call -> replication.heard(from, call));
                 ask.orders().stream().findFirst().ifPresentOrElse(call -> orderCalls.heard(from, ask, call),
                         () -> router.peerAsks(from, ask));

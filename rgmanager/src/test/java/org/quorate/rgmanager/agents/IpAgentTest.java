@@ -70,6 +70,26 @@ class IpAgentTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"10.7.0.61", "fd07::61"})
+    void putsAnAddressBackUnlessItKeepsVanishing(String address) {
+        for (int loss = 1; loss < 5; loss++) {
+            assertThat(agent("recover", address).status()).isZero();
+            assertThat(agent("status", address).status()).isZero();
+            assertThat(agent("recover", address).status()).as("another fault than a loss").isOne();
+            node.sh("ip address flush to " + address);
+        }
+
+        assertThat(agent("recover", address).status()).isOne();
+        assertThat(agent("status", address).status()).isEqualTo(7);
+    }
+
+    @Test
+    void doesNotPutBackAnAddressThatANeighbourHas() {
+        assertThat(agent("recover", "10.7.0.2").status()).isOne();
+        assertThat(agent("status", "10.7.0.2").status()).isEqualTo(7);
+    }
+
     /** Older shells keep there what they read from a here-document; BASH_COMPAT makes a new one do the same. */
     @Test
     void anAddressIsNotMissedWhenTheDiskIsFull(@TempDir Path folder) {

@@ -3,39 +3,59 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
 
-/** A manager hangs while no member comes or goes. */
+/** What the other managers tell their cmands while one hangs. */
 class HangingManagerTest {
     private static final ServiceName WEB = ServiceName.parse("web");
 
-    @ParameterizedTest(name = "{1} of {0} nodes")
-    @CsvSource({"2,1", "2,2", "3,1", "3,2", "3,3", "5,4"})
-    void isFencedThoughNobodyAsksForAnything(int nodes, int hanging) {
-        var cluster = new JobCluster(nodes, "", "", "");
-        cluster.world.node(hanging).hangs = true;
+    @ParameterizedTest(name = "watched by its cmand: {0}")
+    @ValueSource(booleans = {true, false})
+    void isProbedOnlyIfItsCmandDoesNotWatchIt(boolean watched) {
+        var cluster = new JobCluster(3, "", "", "");
+        var third = List.of(new NodeId(3));
+        var question = new PulseQuestion(third, watched ? List.of() : third);
+        var manager = cluster.world.node(1).manager.orElseThrow();
+        manager.waits(question);
+        cluster.pass(12);
+        assertThat(manager.waits(question)).isEqualTo(Pulse.Waits.NONE);
 
-        cluster.pass(26);
-
-        assertThat(cluster.log()).containsOnlyOnce("has not answered")
-                .contains("rgmanager on n" + hanging + " has not answered for 20 s");
+        cluster.world.node(3).hangs = true;
+        cluster.pass(6);
+        assertThat(manager.waits(question)).isEqualTo(new Pulse.Waits(List.of(), question.unwatched(), false));
     }
 
-    @Test
-    void aSlowAgentIsNoHungManager() {
-        var cluster = new JobCluster("", "");
-        cluster.world.durations.put("start script:job", Duration.ofMinutes(10));
+    @ParameterizedTest(name = "the owner has failed: {0}")
+    @ValueSource(booleans = {true, false})
+    void aMissingReportIsAwaitedOnlyForARecovery(boolean failed) {
+        var cluster = new JobCluster(5, "", "", "");
+        int owner = cluster.record().owner();
+        int hanging = owner % 5 + 1;
+        cluster.world.node(hanging).hangs = true;
+        if (failed) {
+            cluster.world.crash(cluster.world.node(owner));
+        } else {
+            cluster.world.membership.newEpoch();
+        }
+        cluster.pass(3);
 
-        cluster.ask(cluster.record().owner(), ServiceRequest.RELOCATE, 0);
-        cluster.pass(700);
+        var waits = waits(cluster.world, hanging % 5 + 1, hanging);
+        assertThat(waits.missed()).containsExactly(new NodeId(hanging));
+        assertThat(waits.awaited()).hasSize(failed ? 1 : 0);
+    }
 
-        assertThat(cluster.log()).doesNotContain("has not answered");
+    private static Pulse.Waits waits(World world, int node, int silent) {
+        return world.node(node).manager.orElseThrow().waits(new PulseQuestion(List.of(new NodeId(silent)), List.of()));
     }
 
     @ParameterizedTest(name = "{0}, central processing {1}, n{2} hangs")
@@ -56,10 +76,10 @@ class HangingManagerTest {
         int target = request == ServiceRequest.DISABLE ? 0 : 3;
         long client = world.ask(world.node(2), new RgRequest.Act(request, WEB, target, false));
         world.runUntil(world.now().plus(Duration.ofSeconds(19)));
-        assertThat(world.node(hanging).hangs).as("nobody is cut off at once").isTrue();
+        assertThat(world.nodes()).anyMatch(node -> !node.hangs && !waits(world, node.id, hanging).awaited().isEmpty());
+        world.crash(world.node(hanging));
         world.runUntil(world.now().plus(Duration.ofSeconds(60)));
         assertThat(world.answers).containsKey(client);
-        assertThat(world.node(hanging).hangs).isFalse();
         boolean runs = world.nodes().stream().anyMatch(n -> n.running.containsKey(WEB));
         assertThat(runs).as("%s", world.answers.get(client)).isEqualTo(request == ServiceRequest.RELOCATE);
     }

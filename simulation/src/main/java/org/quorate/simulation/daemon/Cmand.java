@@ -3,12 +3,14 @@ package org.quorate.simulation.daemon;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
@@ -34,6 +36,9 @@ import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.pulse.Pulse;
+import org.quorate.wire.pulse.PulseQuestion;
+import org.quorate.wire.pulse.WatchedDaemon;
 
 /** cmand: the membership core on the simulated group transport. */
 public final class Cmand implements GroupMember.Listener {
@@ -170,6 +175,18 @@ public final class Cmand implements GroupMember.Listener {
         };
     }
 
+    /** Connects a daemon that answers the questions for its pulse. */
+    CmanLink connectWatched(SimulatedProcess daemon, Consumer<CmanEvent> events, Runnable lost,
+            Function<PulseQuestion, Pulse.Waits> waits) {
+        var name = WatchedDaemon.valueOf(daemon.name().toUpperCase(Locale.ROOT));
+        var link = new CmanLink[1];
+        link[0] = connect(daemon, event -> PulseQuestion.in(event).ifPresentOrElse(
+                question -> link[0].tell(new Pulse(name, true, waits.apply(question)).request()),
+                () -> events.accept(event)), lost);
+        link[0].tell(new Pulse(name, true, Pulse.Waits.NONE).request());
+        return link[0];
+    }
+
     private void followGroups(Client client, CmanRequest request) {
         if (request instanceof CmanRequest.JoinGroup join) {
             client.joinedIn.put(join.group(), epoch);
@@ -265,6 +282,8 @@ public final class Cmand implements GroupMember.Listener {
             case MembershipEffect.Refuse _, MembershipEffect.NoteRefusal _ -> { }
             case MembershipEffect.WakeAt(var when, var then) -> process.at(inRealTime(when), () -> on(then));
             case MembershipEffect.Die(_, var rejoins) -> end(rejoins);
+            case MembershipEffect.KillDaemon(var daemon) ->
+                node.machine().process(daemon.program()).ifPresent(SimulatedProcess::end);
             case MembershipEffect.LeaveNow _ -> end(false);
             case MembershipEffect.MarkState(var held) -> {
                 if (held) {

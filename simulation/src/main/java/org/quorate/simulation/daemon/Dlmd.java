@@ -63,10 +63,10 @@ final class Dlmd {
         this.process = process;
         core = new LockDaemon(node.machine().id(), tuning(node));
         node.site().lockPeers().listen(node.machine().id(), process, this::receive);
-        cman = node.cmand().orElseThrow().connect(process, this::heard, () -> {
+        cman = node.cmand().orElseThrow().connectWatched(process, this::heard, () -> {
             node.say("dlmd", "lost cmand");
             process.end();
-        });
+        }, core::waits);
         cman.tell(new CmanRequest.Subscribe(true));
         cman.tell(new CmanRequest.JoinGroup(GROUP, false));
     }

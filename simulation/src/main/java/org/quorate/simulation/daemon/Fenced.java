@@ -24,6 +24,7 @@ import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.wire.pulse.Pulse;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
 final class Fenced {
@@ -49,10 +50,10 @@ final class Fenced {
         this.node = node;
         this.process = process;
         core = new FenceDomain(node.machine().id(), FencePolicy.of(node.config()));
-        cman = node.cmand().orElseThrow().connect(process, this::heard, () -> {
+        cman = node.cmand().orElseThrow().connectWatched(process, this::heard, () -> {
             node.say("fenced", "lost cmand");
             process.end();
-        });
+        }, _ -> Pulse.Waits.NONE);
         cman.tell(new CmanRequest.Subscribe(true));
         awaitQuiet();
         on(stored());

@@ -90,8 +90,8 @@ public final class Rgmanager {
                         on(new ServicesEvent.ArrivalAnswered(vm, number, granted, "another node holds it"));
                     }
                 });
-        cman = node.cmand().orElseThrow().connect(process, this::heard,
-                () -> on(new ServicesEvent.ClusterLost("cmand is gone")));
+        cman = node.cmand().orElseThrow().connectWatched(process, this::heard,
+                () -> on(new ServicesEvent.ClusterLost("cmand is gone")), core::waits);
         node.site().agents().endStray(node.machine());
         if (node.machine().disk().get(ATTRIBUTES) instanceof StoredAttributes copy) {
             on(new ServicesEvent.AttributesRead(copy));

@@ -3,6 +3,7 @@ package org.quorate.simulation.daemon;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
+import org.quorate.time.Moment;
 
 /** The agents of resources: what they start really runs, also if they say that they failed. */
 public final class ServiceAgents {
@@ -40,6 +42,8 @@ public final class ServiceAgents {
     private final List<SimulatedProcess> changing = new ArrayList<>();
     private final List<Running> calls = new ArrayList<>();
     private final List<HeldCalls> holds = new ArrayList<>();
+    /** Until when each node can launch no agent. */
+    private final SortedMap<NodeId, Moment> shortages = new TreeMap<>();
     private Duration longest = Duration.ofMillis(300);
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean lying;
@@ -125,6 +129,16 @@ public final class ServiceAgents {
         longest = atMost;
     }
 
+    /** A node's calls begin no sooner than this, as when the daemon has to try their launch again and again. */
+    public void postponeLaunches(NodeId node, Moment until) {
+        shortages.put(node, until);
+    }
+
+    private Duration untilLaunch(NodeId node) {
+        var now = world.time().now();
+        return Optional.ofNullable(shortages.get(node)).filter(now::isBefore).map(now::until).orElse(Duration.ZERO);
+    }
+
     /**
      * Runs an agent.
      *
@@ -154,7 +168,7 @@ public final class ServiceAgents {
                 !call.type().equals("service"), call.isProbe());
         watchers.forEach(watcher -> watcher.told(use.node(), service, use.resource(), use.operation()));
         boolean fails = chance.permille(failurePermille);
-        var takes = duration(use);
+        var takes = untilLaunch(use.node()).plus(duration(use));
         if (use.real() && use.operation().equals("start")) {
             resources.started(use.node(), service, use.resource());
         }

@@ -31,7 +31,7 @@ public final class PassingFaults {
     }
 
     /** One node, about half of them, or all. */
-    private static List<SimulatedNode> someNodes(FaultContext scene) {
+    static List<SimulatedNode> someNodes(FaultContext scene) {
         var first = scene.node();
         int share = scene.chance().oneOf(List.of(0, 500, 1000));
         return scene.site().nodes().stream().filter(node -> node == first || scene.chance().permille(share)).toList();

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
@@ -91,16 +90,17 @@ class BrokenNodeTest {
         awaitFencedAlone("passes no TCP");
     }
 
-    @ParameterizedTest(name = "{0} hangs")
-    @ValueSource(strings = {"dlmd", "rgmanager"})
+    @Test
     @Order(2)
-    void fencesTheNodeWhose(String daemon) throws Exception {
+    void fencesTheNodeWhoseDlmdHoldsUpALock() throws Exception {
         use(SHARED.borrow(folder));
         start();
-        broken.signal(daemon, "STOP");
+        broken.signal("dlmd", "STOP");
         // The others need an answer from it as soon as there is a new epoch.
         machines.machine(3).signal("fenced", "KILL");
-        awaitFencedAlone(daemon + " hangs");
+        machines.sh(machines.machine(3), "setsid -f sh -c 'for n in $(seq 30); do dlm_lock app $n sleep 0.2; done'"
+                + " > /dev/null 2>&1");
+        awaitFencedAlone("dlmd hangs");
     }
 
     @Test

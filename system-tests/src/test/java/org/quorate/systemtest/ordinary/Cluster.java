@@ -26,7 +26,7 @@ import org.quorate.systemtest.kit.SlowDisk;
 /** Nodes with a power switch, shared storage and one service. Nothing here repairs or restarts anything. */
 final class Cluster implements AutoCloseable {
     /** Longer than any time limit of the table, so that a late recovery is measured. */
-    static final Duration PATIENCE = Duration.ofSeconds(150);
+    static final Duration PATIENCE = Duration.ofSeconds(180);
     /** Longer than the token timeout, so that a node that has gone mute is noticed. */
     private static final Duration QUIET = Duration.ofSeconds(12);
     private static final Duration COMMAND = Duration.ofSeconds(30);

@@ -11,10 +11,21 @@ import org.quorate.demo.site.Blade;
  * @param title  its line in the table of the documentation, which states the time limit
  * @param before prepares the cluster; its time does not count
  * @param inject gets the cluster and the service's owner; returns when the fault has passed or has been acted on
+ * @param reported whether the verdict must show it
  */
-record Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer<Cluster, Blade> inject) {
+record Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer<Cluster, Blade> inject,
+        boolean reported) {
+    Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer<Cluster, Blade> inject) {
+        this(title, reboots, before, inject, true);
+    }
+
     Fault(String title, Reboots reboots, BiConsumer<Cluster, Blade> inject) {
         this(title, reboots, _ -> { }, inject);
+    }
+
+    /** The same fault, which is repaired before a verdict could show it. */
+    Fault unreported() {
+        return new Fault(title, reboots, before, inject, false);
     }
 
     /** The nodes that may boot again, whether they were fenced or rebooted themselves. */

@@ -40,7 +40,7 @@ class OrdinaryTroubleTest {
 
     @Test
     void serviceComesBackInASampleWithAQuorumDisk() throws IOException {
-        run(Layout.DISK, "storage,script,power");
+        run(Layout.DISK, "storage,shortage,address,script,power");
     }
 
     @Test
@@ -160,7 +160,8 @@ class OrdinaryTroubleTest {
         assertThat(cluster.fencedSince(start)).as("%s: fencings", fault.title()).doesNotHaveDuplicates();
         assertThat(back).as("%s: time until the service ran again", fault.title())
                 .isLessThanOrEqualTo(TimeLimits.read().of(fault));
-        cluster.await(fault.title() + ": a verdict other than well", () -> !cluster.verdicts().seen().isEmpty());
+        cluster.await(fault.title() + ": a verdict other than well",
+                () -> !fault.reported() || !cluster.verdicts().seen().isEmpty());
         log(cell, "    problems of " + cell + ": " + cluster.verdicts().seen());
         cluster.awaitWell();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TableTest {
     @Test
     void leavesOutTheCellsWithoutAFault() {
-        assertThat(Cell.select("all")).hasSize(72);
+        assertThat(Cell.select("all")).hasSize(87);
     }
 
     @Test
@@ -18,7 +18,7 @@ class TableTest {
         assertThat(Cell.select("power:two, links")).map(Cell::toString)
                 .containsExactly("links:two", "links:disk", "links:three", "links:arbiter", "links:watchdog",
                         "power:two");
-        assertThat(Cell.select("disk")).hasSize(14).allMatch(cell -> cell.layout() == Layout.DISK);
+        assertThat(Cell.select("disk")).hasSize(17).allMatch(cell -> cell.layout() == Layout.DISK);
         assertThatThrownBy(() -> Cell.select("links,link:two")).hasMessageContaining("'link:two'");
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.systemtest.ordinary;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +20,9 @@ enum Trouble {
     STORAGE,
     KILLED,
     HUNG,
+    PAUSED,
+    SHORTAGE,
+    ADDRESS,
     CHECK,
     SCRIPT,
     POWER,
@@ -48,13 +53,18 @@ enum Trouble {
                     (cluster, _) -> switchOutage(cluster, Links.UNPLUGGED)));
             case MULTICAST -> List.of(new Fault("Multicast stops for 25 s", afterPartition(layout),
                     (cluster, _) -> switchOutage(cluster, Links.NO_MULTICAST)));
-            case INTERFACE -> List.of(new Fault("The interface is made anew", Reboots.NONE, Trouble::restartNetwork));
+            case INTERFACE -> List.of(new Fault("The interface is made anew", Reboots.NONE, Trouble::restartNetwork)
+                    .unreported());
             case STORAGE -> List.of(new Fault("Storage hangs and returns unevenly", Reboots.NONE,
                     Trouble::storageOutage));
             case KILLED -> layout.daemons().stream().map(Trouble::killed).toList();
             // With an arbiter, a node whose qdiskd is silent is not evicted.
             case HUNG -> layout.daemons().stream().filter(WATCHED_DAEMONS::contains)
                     .filter(daemon -> layout == Layout.DISK || !daemon.equals("qdiskd")).map(Trouble::hung).toList();
+            case PAUSED -> List.of(paused("dlmd"), paused("rgmanager", "fenced", "ccsd"));
+            case SHORTAGE -> List.of(new Fault("No process can be started", Reboots.NONE, Overload::exhaustProcesses));
+            case ADDRESS -> List.of(new Fault("The service's address is removed", Reboots.NONE, Trouble::removeAddress)
+                    .unreported());
             case CHECK -> List.of(new Fault("A check hangs", Reboots.NONE, Trouble::hangServer));
             // The owner is not healthy: it runs a server that it cannot stop.
             case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
@@ -169,7 +179,19 @@ enum Trouble {
     }
 
     private static Fault hung(String daemon) {
-        return signalled(daemon + " hangs", Reboots.OWNER, daemon, "STOP");
+        return signalled(daemon + " hangs", daemon.equals("rgmanager") ? Reboots.NONE : Reboots.OWNER, daemon, "STOP");
+    }
+
+    private static Fault paused(String... daemons) {
+        return new Fault("Daemons pause for 60 s", Reboots.NONE,
+                (cluster, owner) -> Overload.pause(cluster, owner, List.of(daemons)));
+    }
+
+    private static void removeAddress(Cluster cluster, Blade owner) {
+        var server = NodeFiles.server(owner).orElseThrow();
+        owner.run("ip", "address", "flush", "to", Layout.ADDRESS).text();
+        cluster.await("the address", () -> NodeFiles.hasServiceAddress(owner));
+        assertThat(server.lives()).as("the server has run on").isTrue();
     }
 
     private static Fault signalled(String title, Reboots reboots, String daemon, String signal) {

@@ -77,6 +77,21 @@ class MixedReleasesTest {
     }
 
     @Test
+    void removesANeighbourOfTheLastReleaseWhoseManagerHangs() throws Exception {
+        cluster.install("");
+        DiskCluster.use(network.c(), Releases.tree(Releases.LAST));
+        cluster.boot(List.of(network.a(), network.b(), network.c()));
+        cluster.place(network.a());
+
+        network.c().signal("rgmanager", "STOP");
+        network.a().begin("clusvcadm", "-r", "web", "-m", "10.77.0.3");
+
+        cluster.until("its fencing", () -> !cluster.fenced().isEmpty());
+        assertThat(network.a().logs()).contains("rgmanager on 10.77.0.3 has not answered");
+        cluster.until("the service", () -> cluster.runsService(network.a()) || cluster.runsService(network.b()));
+    }
+
+    @Test
     void formsTheFirstRecordWithTheLastRelease() throws Exception {
         cluster.install("");
         DiskCluster.use(network.b(), Releases.tree(Releases.LAST));

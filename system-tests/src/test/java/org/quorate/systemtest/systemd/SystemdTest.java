@@ -84,7 +84,9 @@ class SystemdTest {
     @Order(1)
     void daemonsAreProtectedFromALackOfMemory() {
         Blade node = nodes.owner();
-        assertThat(nodes.sh(node, "grep VmLck /proc/$(cat /run/cluster/cmand.pid)/status")).doesNotContain(" 0 kB");
+        assertThat(List.of("cmand", "dlmd", "fenced", "rgmanager")).allSatisfy(daemon -> assertThat(nodes.sh(node,
+                "grep VmLck /proc/$(cat /run/cluster/%1$s.pid)/status; systemctl show -p MemorySwapMax %1$s"
+                        .formatted(daemon))).as(daemon).doesNotContain(" 0 kB").contains("MemorySwapMax=0"));
         // Many containers do not allow a lower score.
         String lowest = nodes.sh(node, "choom -n -1000 -p $$ > /dev/null; cat /proc/$$/oom_score_adj");
         assertThat(DAEMONS).allSatisfy(daemon -> assertThat(nodes.sh(node,

@@ -43,7 +43,7 @@ interface RequestCases extends Cases {
         trio().awaitOn(2, "work:web");
         assertThat(trio().at(2, "ip", "-br", "-4", "address", "show", "bond0").text()).contains("192.168.100.30/24");
         assertThat(trio().at(1, "ip", "-br", "-4", "address", "show", "bond0").text()).doesNotContain("100.30");
-        // Its check finds that the address is gone, and the whole service starts again where it is.
+        // The agent puts the address back.
         trio().at(2, "ip", "address", "del", "192.168.100.30/24", "dev", "bond0").text();
         trio().await("the address is back", () -> trio().at(2, "ip", "-br", "-4", "address", "show", "bond0").text()
                 .contains("192.168.100.30/24"));

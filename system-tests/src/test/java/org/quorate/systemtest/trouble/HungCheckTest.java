@@ -112,11 +112,28 @@ class HungCheckTest {
     }
 
     @Test
-    void aHungManagerIsRemovedThoughNobodyAsksForAnything() throws Exception {
+    void warnsOfAnOrderThatThePeerMissesAndKeepsAPausedPeer() throws Exception {
+        assertThat(one.run("quorate", "service", "stop", "web").out()).contains("Done").doesNotContain("misses");
+        assertThat(one.run("clusvcadm", "--hands-off", "-m", "10.77.0.2").status()).isZero();
+        two.signal("rgmanager", "TERM");
+        await().atMost(LIMIT).until(() -> !two.lives("rgmanager"));
+        two.run("cman_tool", "leave", "-w").well();
+
+        assertThat(one.run("quorate", "service", "stop", "web").out()).contains("10.77.0.2 is absent and misses");
+        assertThat(one.run("quorate", "status").out()).contains("10.77.0.2 may not know that");
+        var next = Files.writeString(folder.resolve("next.conf"), configuration(2).replace("10.77.0.2", "10.77.0.3"));
+        assertThat(one.run("ccs_tool", "update", next.toString()).err())
+                .contains("10.77.0.2 is paused and is missing", "the new node 10.77.0.3 would not know");
+    }
+
+    @Test
+    void aHungManagerIsRestartedThoughNobodyAsksForAnything() throws Exception {
         two.signal("rgmanager", "STOP");
 
-        await().atMost(LIMIT.multipliedBy(2)).until(() -> !two.lives("cmand"));
-
-        assertThat(one.logs()).contains("rgmanager on 10.77.0.2 has not answered for 15 s");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(one.run("quorate", "status").out())
+                .contains("rgmanager does not answer on 10.77.0.2", "restarted after 30 s of silence"));
+        await().atMost(LIMIT.multipliedBy(2)).until(() -> two.logs().contains("service:db still runs here; adopting"));
+        assertThat(one.logs()).contains("rgmanager on 10.77.0.2 has not answered for 5 s");
+        assertThat(two.lives("cmand")).isTrue();
     }
 }

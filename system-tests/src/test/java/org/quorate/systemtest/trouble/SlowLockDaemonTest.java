@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 
-/** Two dlmds without any lock. A round of their roll call lasts 2 s. */
+/** Two dlmds. A round of their roll call lasts 2 s. */
 @Tag("installed")
 @Tag("nightly")
 class SlowLockDaemonTest {
@@ -22,7 +22,7 @@ class SlowLockDaemonTest {
     private static final Duration SLOW_START = Duration.ofSeconds(8);
 
     @Test
-    void aSlowFirstHandshakeIsWaitedForAndALaterHangIsNot(@TempDir Path folder) throws Exception {
+    void aSlowFirstHandshakeIsWaitedForAndAHangThatHoldsUpALockIsNot(@TempDir Path folder) throws Exception {
         try (var network = NamespaceHosts.open(folder)) {
             var healthy = network.a().withKey();
             var slow = network.b();
@@ -42,8 +42,12 @@ class SlowLockDaemonTest {
             assertThat(healthy.logs()).contains("cannot reach dlmd of 10.77.0.2: the port is open, but the handshake",
                     "connected to dlmd of 10.77.0.2").doesNotContain("firewall", "killing");
 
+            slow.begin("dlm_lock", "space", "name", "sh", "-c", "touch " + folder + "/held; sleep 100");
+            await().atMost(LIMIT).until(() -> Files.exists(folder.resolve("held")));
             slow.signal("dlmd", "STOP");
-            awaitLog(healthy, "killing 10.77.0.2: locking is blocked: dlmd of 10.77.0.2 has not answered");
+            healthy.begin("dlm_lock", "space", "name", "true");
+            awaitLog(healthy, "the node is fenced now, because a recovery or a lock waits");
+            await().atMost(LIMIT).until(() -> !slow.lives("cmand"));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.config.NodeConfig;
+import org.quorate.health.read.PausedNodes;
 import org.quorate.system.Paths;
 import org.quorate.tools.service.EffectText;
 import org.quorate.tools.service.Ties;
@@ -18,8 +19,9 @@ import org.quorate.wording.Wording;
  * The predicted effect of a new cluster.conf on the running cluster.
  *
  * @param change empty where no cmand answers, or a file cannot be read
+ * @param pauses the dangers to the services of paused nodes
  */
-public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
+public record UpdateEffect(Optional<ClusterChange> change, Preview preview, List<String> pauses) {
     /** For a dry run. */
     public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
         return of(paths, current, Plan.update(next), Wording.RHCS);
@@ -50,7 +52,8 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
         var change = RunningCluster.change(paths, current, next);
         var preview = change.map(ask).orElse(Preview.unknown("rgmanager does not answer on this node"));
         return new UpdateEffect(change.map(one ->
-                new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview);
+                new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview,
+                change.map(one -> new PausedNodes(paths, "ccs_tool").dangers(one.now(), one.next())).orElse(List.of()));
     }
 
     /** As {@link ClusterChange#notices}. */
@@ -58,9 +61,9 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview) {
         return change.map(ClusterChange::notices).orElse(List.of());
     }
 
-    /** As {@link ClusterChange#dangers}. */
+    /** As {@link ClusterChange#dangers}, with those to paused nodes. */
     public List<String> dangers() {
-        return change.map(ClusterChange::dangers).orElse(List.of());
+        return Stream.concat(change.stream().flatMap(one -> one.dangers().stream()), pauses.stream()).toList();
     }
 
     /** The lines of a dry run about the services. */

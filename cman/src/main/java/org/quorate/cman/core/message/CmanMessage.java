@@ -4,6 +4,8 @@ import java.util.List;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.wire.peer.Digest;
+import org.quorate.wire.pulse.SilentDaemon;
+import org.quorate.wire.pulse.WatchedDaemon;
 
 /** A message between cmands. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
 public sealed interface CmanMessage {
@@ -86,6 +88,22 @@ public sealed interface CmanMessage {
             why = why == null ? "" : why;
         }
     }
+
+    /** A message about daemons that do not answer. Release 0.4.0 ignores it. */
+    sealed interface OfSilence extends CmanMessage {}
+
+    /** The silent daemons of the sender's node; repeated while there are any. */
+    record Silences(List<SilentDaemon> daemons) implements OfSilence {
+        public Silences {
+            daemons = daemons == null ? List.of() : List.copyOf(daemons);
+        }
+    }
+
+    /** A recovery or a lock on the sender's node waits for this daemon of the receiver. */
+    record Awaits(WatchedDaemon daemon) implements OfSilence {}
+
+    /** The sender keeps quorum without the receiver, whose time is up by its own {@link Silences}. */
+    record RemovalAgreed() implements OfSilence {}
 
     /** All members are to use this version of cluster.conf, or a newer one. */
     record Activate(int version) implements CmanMessage {}

@@ -65,7 +65,7 @@ public record NodeReport(
 
     /** The rules of this release. */
     public static final int RULES = 5;
-    /** The rules of release 0.4.0. They differ from these only in admitting nodes of 0.3.0. */
+    /** The rules of release 0.4.0. They admit nodes of 0.3.0, and watch no local daemon. */
     public static final int LAST_RELEASE = 4;
     /** The rules of release 0.3.0, the first with voting records. */
     public static final int FIRST_WITH_RECORDS = 3;

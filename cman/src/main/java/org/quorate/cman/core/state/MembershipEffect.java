@@ -8,6 +8,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.pulse.WatchedDaemon;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface MembershipEffect {
@@ -63,6 +64,9 @@ public sealed interface MembershipEffect {
             return why;
         }
     }
+
+    /** Sends SIGKILL to a local daemon, so that its supervisor starts a successor. */
+    record KillDaemon(WatchedDaemon daemon) implements MembershipEffect {}
 
     /** This cmand leaves the transport in order and ends. */
     record LeaveNow(String why) implements MembershipEffect {

@@ -75,6 +75,9 @@ public sealed interface MembershipEvent {
     /** Members that have not confirmed the epoch are to be asked again. */
     record ConfirmationOverdue() implements MembershipEvent {}
 
+    /** The local daemons are to be asked for their pulse. */
+    record PulseDue() implements MembershipEvent {}
+
     /** The next member of this epoch is to be looked after. */
     record NeighbourDue(EpochId epoch) implements MembershipEvent {}
 

@@ -10,6 +10,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.validation.ClusterDeviceChange;
 import org.quorate.whatif.Prediction;
 
 /**
@@ -63,6 +64,7 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
         absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
                 + "which this update outdates; let it rejoin first, or force the update if it will never start with "
                 + "that file again"));
+        dangers.addAll(ClusterDeviceChange.dangers(now, next));
         var absent = absent(next);
         if (removesNeededDisk()) {
             dangers.add("the members need the quorum disk's votes, and would stop their services without it; "

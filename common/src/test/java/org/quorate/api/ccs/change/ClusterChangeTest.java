@@ -60,6 +60,21 @@ class ClusterChangeTest {
                 .startsWith("n2 is absent");
     }
 
+    @ParameterizedTest(name = "{0} becomes {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        <clusterfs ref='shared'/> | <fs name='f' device='/dev/sdb' mountpoint='/m'/> | true
+        <clusterfs ref='shared'/> | <fs name='f' device='/dev/sdc' mountpoint='/m'/> | false
+        <clusterfs ref='shared'/> | <clusterfs ref='shared'/>                        | false
+        ""                        | <fs name='f' device='/dev/sdb' mountpoint='/m'/> | false
+        """)
+    void aClusterFileSystemBecomesExclusiveOnlyInTwoSteps(String now, String next, boolean refused) {
+        var file = text("111").replace("</cluster>", "<rm><resources><clusterfs name='shared' device='/dev/sdb'"
+                + " mountpoint='/s'/></resources><service name='s'>%s</service></rm></cluster>");
+
+        assertThat(change(first(3, 3, 2), read(file.formatted(now)), read(file.formatted(next))).dangers())
+                .hasSize(refused ? 1 : 0).allMatch(line -> line.contains("may still be mounted"));
+    }
+
     private static ClusterChange change(Epoch epoch, ClusterConfig now, ClusterConfig next) {
         return new ClusterChange(epoch, now, next, Optional.empty());
     }

@@ -51,6 +51,11 @@ public final class MasterCopy {
         return new LockFlags(flags);
     }
 
+    /** Whether its request or conversion has not been granted yet. */
+    public boolean isQueued() {
+        return requested != LockMode.IV;
+    }
+
     boolean isOf(NodeId holder) {
         return node.number() == holder.number();
     }

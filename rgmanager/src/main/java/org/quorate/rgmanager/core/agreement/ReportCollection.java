@@ -103,12 +103,6 @@ public final class ReportCollection {
         return managers.keySet().stream().filter(node -> !heard.contains(node)).toList();
     }
 
-    /** The managers that have sent all that is asked of them so far. */
-    public List<Integer> heard() {
-        var missing = missing();
-        return managers.keySet().stream().filter(node -> !missing.contains(node)).toList();
-    }
-
     public boolean isComplete() {
         return whole.isEmpty() ? summaries.size() == managers.size() && owed.isEmpty()
                 : whole.size() == managers.size();

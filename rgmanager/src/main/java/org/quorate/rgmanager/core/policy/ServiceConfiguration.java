@@ -345,11 +345,6 @@ public final class ServiceConfiguration {
                 .filter(Duration::isPositive).min(Comparator.naturalOrder()).orElse(pollInterval());
     }
 
-    /** The silence after which cmand removes a node. */
-    public Duration tokenTimeout() {
-        return cluster.totem().token();
-    }
-
     /** The status checks that may run at once here. */
     public CheckSlots slots() {
         return slots;

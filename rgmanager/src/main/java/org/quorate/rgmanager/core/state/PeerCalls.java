@@ -1,7 +1,5 @@
 package org.quorate.rgmanager.core.state;
 
-import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,7 +23,6 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
  * before does not do it again. It ends when the one asked is gone.
  */
 public final class PeerCalls {
-    private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(15);
     /** Answers that are kept for those who ask again. */
     private static final int REMEMBERED = 512;
     /** No cluster.conf has it: every manager of every version says so at once. */
@@ -48,14 +45,6 @@ public final class PeerCalls {
 
     public PeerCalls(CoreContext context) {
         this.context = context;
-    }
-
-    /**
-     * Managers answer each other in milliseconds. One that is silent for this long hangs, and its node is fenced. A
-     * long token timeout says that the nodes or the network can be slow.
-     */
-    public static Duration silence(Duration token) {
-        return Collections.max(List.of(SHORTEST_SILENCE, token.plus(token.dividedBy(2))));
     }
 
     /**
@@ -123,8 +112,8 @@ public final class PeerCalls {
      *
      * @return the id of the call
      */
-    public long probe(int to, Runnable answered) {
-        ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> answered.run());
+    public long probe(int to) {
+        ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> { });
         return last;
     }
 
@@ -133,9 +122,14 @@ public final class PeerCalls {
         return ask.service().equals(NOBODYS);
     }
 
-    /** The members whose answer is awaited. */
+    /** Whether the call with this id is still unanswered. */
+    public boolean isOpen(long id) {
+        return open.containsKey(id);
+    }
+
+    /** The members whose answer about a service is awaited. */
     public List<Integer> awaited() {
-        return open.values().stream().map(question -> question.ask().to()).toList();
+        return open.values().stream().map(Open::ask).filter(ask -> !isProbe(ask)).map(GroupMessage.Ask::to).toList();
     }
 
     private void askOrEnd(long id) {

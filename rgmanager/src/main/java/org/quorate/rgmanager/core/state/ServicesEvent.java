@@ -73,13 +73,6 @@ public sealed interface ServicesEvent {
     record PartRefused(Part part, long number, String why) implements ServicesEvent {}
 
     /**
-     * The reports of an epoch's managers ought to be there.
-     *
-     * @param round how often that was looked at before
-     */
-    record ReportsLate(long epoch, int round) implements ServicesEvent {}
-
-    /**
      * An agent call ended.
      *
      * @param node     its place in the tree
@@ -141,6 +134,9 @@ public sealed interface ServicesEvent {
 
     /** The main process of a resource has exited; {@code node} is the resource's place in the tree. */
     record ProcessExited(ServiceName service, String node) implements ServicesEvent {}
+
+    /** The address of the resource at this path in the tree may have left its interface. */
+    record AddressRemoved(ServiceName service, String node) implements ServicesEvent {}
 
     /** A service's lock has been waited for quite long. */
     record LockLate(ServiceName service, long number) implements ServicesEvent {}

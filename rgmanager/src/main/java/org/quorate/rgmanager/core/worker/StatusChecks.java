@@ -52,15 +52,15 @@ public final class StatusChecks {
         }
     }
 
-    /** The main process of the resource at this path has exited. */
-    void noteExit(String node) {
-        tree.root().ifPresent(root -> early.exited(root, node));
+    /** The resource at this path may have failed. */
+    void note(String node, EarlyChecks.Sign sign) {
+        tree.root().ifPresent(root -> early.note(root, node, sign));
     }
 
-    /** Begins a check ahead of its time if a main process has exited, and nothing else goes on. */
+    /** Begins a check ahead of its time after a sign of failure, if nothing else goes on. */
     void beginEarly() {
         if (worker.isIdle() && early.take()) {
-            worker.accept(Job.own(STATUS, 0, "a main process has exited"));
+            worker.accept(Job.own(STATUS, 0, "a resource may have failed"));
         }
     }
 

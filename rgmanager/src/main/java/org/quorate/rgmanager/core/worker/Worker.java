@@ -317,9 +317,9 @@ public final class Worker {
     }
 
     /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */
-    public void processExited(String node) {
+    public void checkEarly(String node, EarlyChecks.Sign sign) {
         if (lock.isHeld()) {
-            checks.noteExit(node);
+            checks.note(node, sign);
         }
         if (runner.isFree()) {
             rest();

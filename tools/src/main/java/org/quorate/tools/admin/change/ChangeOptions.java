@@ -81,7 +81,8 @@ public final class ChangeOptions {
         if (undoes && noWait) {
             throw new WrongInput("'--undo-on-failure' has to wait for the result; leave out '--no-wait'");
         }
-        var change = planner.plan(paths);
+        var planned = planner.plan(paths);
+        var change = SilentNodes.read(paths).objectTo(planned);
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }

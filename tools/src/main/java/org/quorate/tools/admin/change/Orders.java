@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgProtocol;
 import org.quorate.api.rgmanager.RgReply;
@@ -11,6 +12,7 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.health.AbsentPeer;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.service.ServiceCall;
@@ -34,6 +36,9 @@ public record Orders(Paths paths, ClusterConfig config) {
      * @return the node on which the service then runs, if rgmanager names one
      */
     public Optional<String> take(Plan.Step step, PrintWriter progress) throws IOException {
+        if (step.action().holdsBack()) {
+            absentPeer().ifPresent(peer -> progress.println("Warning: " + peer.warning()));
+        }
         switch (step.message(config.node(step.node()).map(NodeConfig::id).orElse(0))) {
             case Plan.Message.Request(RgRequest.Act act) -> {
                 return config.node(ask(act, progress).owner()).map(NodeConfig::name);
@@ -49,6 +54,14 @@ public record Orders(Paths paths, ClusterConfig config) {
                 give(order, progress);
                 return Optional.empty();
             }
+        }
+    }
+
+    private Optional<AbsentPeer> absentPeer() {
+        try (var cman = CmanClient.connect(paths, ActiveConfig.PROGRAM)) {
+            return AbsentPeer.of(config, cman.status().present());
+        } catch (IOException | RefusedException saidByTheOrder) {
+            return Optional.empty();
         }
     }
 

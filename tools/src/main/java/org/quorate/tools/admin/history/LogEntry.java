@@ -18,10 +18,11 @@ record LogEntry(long atMs, String daemon, String level, String text) {
      * is reworded is merely shown.
      */
     private static final Pattern ROUTINE = Pattern.compile(String.join("|",
-            "dlmd .*", "\\w+ this node is (\\S+ at |the event master).*", "\\w+ connected to .*",
+            "dlmd .*", "\\w+ this node is (\\S+ at |the event master).*",
+            "\\w+ (connected to .*|locked in memory)",
             "(?!cmand)\\w+ \\w+ [0-9.]+ started, pid .*",
             "ccsd (/|all members have|update to version|configuration version).*",
-            "cmand (locked in memory|running with|server listening|loading cluster.conf|cluster.conf of version).*",
+            "cmand (running with|server listening|loading cluster.conf|cluster.conf of version).*",
             "cmand (/var/lib/cluster/cmand.votes does not exist|\\S+ no members discovered).*",
             "cmand \\S+ resolves to \\S+",
             "cmand epoch \\d+: (not )?quorate with \\d+ of \\d+ votes, \\d+ needed",

@@ -1,0 +1,36 @@
+package org.quorate.wire.pulse;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.cman.CmanEvent;
+import org.quorate.api.cman.NodeId;
+import org.quorate.wire.Cbor;
+import org.quorate.wire.MalformedFrameException;
+
+/**
+ * cmand's request for a {@link Pulse}. The thread of the daemon's core must answer it.
+ *
+ * @param silent    the other nodes on which the same daemon is silent
+ * @param unwatched the members of release 0.4.0, whose cmand does not watch its daemons
+ */
+public record PulseQuestion(List<NodeId> silent, List<NodeId> unwatched) {
+    public PulseQuestion {
+        silent = silent == null ? List.of() : List.copyOf(silent);
+        unwatched = unwatched == null ? List.of() : List.copyOf(unwatched);
+    }
+
+    /** The event that carries it. */
+    public CmanEvent event(NodeId self) {
+        return new CmanEvent.Delivered(Pulse.GROUP, Pulse.NO_EPOCH, self, Cbor.write(this));
+    }
+
+    /** The question in an event; empty if the event is something else. */
+    public static Optional<PulseQuestion> in(CmanEvent event) {
+        try {
+            return event instanceof CmanEvent.Delivered told && told.group().equals(Pulse.GROUP)
+                    ? Optional.of(Cbor.read(told.payload(), PulseQuestion.class)) : Optional.empty();
+        } catch (MalformedFrameException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.util.List;
+import org.quorate.system.Paths;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.pulse.SilentDaemon;
+
+/** The objection to a change while a daemon is silent: a service that waits for it would have its node fenced. */
+record SilentNodes(List<SilentDaemon> silent) {
+    /** Asks cmand. Without one, the change itself says what is missing. */
+    static SilentNodes read(Paths paths) {
+        try {
+            return new SilentNodes(new InternalClient(paths.socket("cmand"), ActiveConfig.PROGRAM)
+                    .ask(new InternalRequest.SilencesQuery(), ActiveConfig.DAEMON_LIMIT)
+                    .map(reply -> ((InternalReply.Silences) reply).all()).orElse(List.of()));
+        } catch (IOException | RefusedException absent) {
+            return new SilentNodes(List.of());
+        }
+    }
+
+    PlannedChange objectTo(PlannedChange change) {
+        return silent.stream().filter(one -> one.endangersNode() && change.changes() && change.settles()).findFirst()
+                .map(one -> change.with(change.effect().risking(one.daemon().program() + " on " + one.node()
+                        + " does not answer, so a service could stay down, or that node be fenced"))).orElse(change);
+    }
+}
