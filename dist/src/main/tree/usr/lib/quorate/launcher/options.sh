@@ -88,8 +88,8 @@ add_compiler_options() {
     # The others sleep most of the time. The optimizing compiler would still be at work when a failover is over.
     # Without it, the code that Java generates for reflection gains little, and takes a megabyte.
     options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m -Djdk.reflect.useNativeAccessorOnly=true"
-    # Most of ricci's code runs only at the start, and is not worth the memory to compile it.
-    [ "$name" != ricci ] || options="$options -XX:CompileThresholdScaling=3"
+    # Most of their code runs only at the start, and is not worth the time and memory to compile it.
+    [ "$name" = luci ] || options="$options -XX:CompileThresholdScaling=5"
 }
 
 # compile_late PACKAGE...: their methods need ten times the calls to be compiled, because compiled code stays in memory.
