@@ -47,6 +47,10 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
     /** The effect of a stop. One of all nodes is meant to end quorum and the services. */
     Effect ofStop(NodeStates nodes, boolean all, ClusterStatus status) {
         var plan = NodePlan.stop(nodes.members());
+        if (!all && nodes.managing().isEmpty() && !status.servicesKnown()) {
+            // Nodes without rgmanager have no service to give up, so only their votes matter.
+            return predict(plan).votes().stream().map(Effect::of).findFirst().orElseGet(() -> here(plan));
+        }
         var predictor = nodes.managing().stream().findFirst().filter(_ -> !status.servicesKnown());
         if (!all && predictor.isEmpty()) {
             return here(plan);
