@@ -36,7 +36,7 @@ class CmanLinkTest {
         };
         var heard = new LinkedBlockingQueue<CcsdEvent>();
         try (var server = FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL,
-                Hello.of("cmand"), dying); var link = new CmanLink(paths, () -> 1, heard::add).start()) {
+                Hello.of("cmand"), dying); var link = new CmanLink(paths, () -> 1, heard::add, Runnable::run).start()) {
             assertThat(server).isNotNull();
             assertThat(link).isNotNull();
             assertThat(heard.poll(30, TimeUnit.SECONDS)).isInstanceOf(CcsdEvent.EpochInstalled.class);

@@ -48,6 +48,8 @@ public final class EpochSync {
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
     private final SortedMap<Integer, Long> known = new TreeMap<>();
+    /** Those of them whose node has been no member since. */
+    private final SortedSet<Integer> departed = new TreeSet<>();
     /** The reports of the current epoch; empty until this manager has sent its own. */
     private Optional<ReportCollection> exchange = Optional.empty();
     /** Whether this manager has reached no agreement since its start, or since it last forgot its records. */
@@ -107,6 +109,11 @@ public final class EpochSync {
         return exchange.filter(one -> !one.isComplete()).map(ReportCollection::missing).orElse(List.of());
     }
 
+    /** Whether a node is no member, or has come back and the records do not show its absence yet. */
+    boolean hasDeparted(int node) {
+        return departed.contains(node) || !context.members().isMember(node);
+    }
+
     /** Another epoch is in force: nothing that was said before counts. */
     void install(Epoch epoch) {
         if (epoch.quorate() && context.members().isKnown() && !context.members().quorate()) {
@@ -114,6 +121,7 @@ public final class EpochSync {
         }
         var victims = context.members().victims();
         context.members().install(epoch);
+        known.keySet().stream().filter(this::hasDeparted).forEach(departed::add);
         if (!fresh && !met && !workers.holdsAny()
                 && victims.stream().anyMatch(context.members().managers()::containsKey)) {
             discardRecords();
@@ -183,6 +191,7 @@ public final class EpochSync {
         tellOfMembers(complete.managers());
         known.clear();
         known.putAll(complete.managers());
+        departed.clear();
         if (lifecycle.is(Phase.LEAVING)) {
             lifecycle.leave();
         }

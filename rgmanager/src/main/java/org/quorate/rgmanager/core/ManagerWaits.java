@@ -71,7 +71,7 @@ final class ManagerWaits {
             return false;
         }
         if (record.is(ServiceState.STARTED)) {
-            return !context.members().isMember(record.owner());
+            return sync.hasDeparted(record.owner());
         }
         return !record.is(ServiceState.STOPPED) || !context.targets().of(record.name()).isAtRest();
     }

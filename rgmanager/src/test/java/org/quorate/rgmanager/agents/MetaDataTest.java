@@ -86,7 +86,7 @@ class MetaDataTest {
         # NAME or NAME/DEPTH TIMEOUT [every INTERVAL]
         service | start 5, stop 5, reconfig 5, recover 5, reload 5, meta-data 5, validate-all 5
         ip      | start 20, stop 20, status 10 every 20, monitor 10 every 20, status/10 20 every 60, \
-                  monitor/10 20 every 60, meta-data 20, validate-all 20
+                  monitor/10 20 every 60, recover 20, meta-data 20, validate-all 20
         script  | start 0, stop 0, status 0 every 30s, monitor 0 every 30s, meta-data 0, validate-all 0
         fs      | start 900, stop 30, status 10 every 1m, monitor 10 every 1m, status/10 30 every 30, \
                   monitor/10 30 every 30, status/20 30 every 1m, monitor/20 30 every 1m, meta-data 5, validate-all 5

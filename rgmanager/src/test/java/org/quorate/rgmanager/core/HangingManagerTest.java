@@ -51,7 +51,7 @@ class HangingManagerTest {
 
         var waits = waits(cluster.world, hanging % 5 + 1, hanging);
         assertThat(waits.missed()).containsExactly(new NodeId(hanging));
-        assertThat(waits.awaited()).hasSize(failed ? 1 : 0);
+        assertThat(waits.awaited()).as(cluster::log).hasSize(failed ? 1 : 0);
     }
 
     private static Pulse.Waits waits(World world, int node, int silent) {
@@ -76,7 +76,9 @@ class HangingManagerTest {
         int target = request == ServiceRequest.DISABLE ? 0 : 3;
         long client = world.ask(world.node(2), new RgRequest.Act(request, WEB, target, false));
         world.runUntil(world.now().plus(Duration.ofSeconds(19)));
-        assertThat(world.nodes()).anyMatch(node -> !node.hangs && !waits(world, node.id, hanging).awaited().isEmpty());
+        assertThat(world.nodes().stream()
+                .anyMatch(one -> !one.hangs && !waits(world, one.id, hanging).awaited().isEmpty()))
+                .as("a service that has run is held up").isEqualTo(request != ServiceRequest.ENABLE);
         world.crash(world.node(hanging));
         world.runUntil(world.now().plus(Duration.ofSeconds(60)));
         assertThat(world.answers).containsKey(client);

@@ -54,7 +54,7 @@ class SwappingNodeTest {
 
     @Test
     void nothingIsInterrupted(@TempDir Path folder) throws IOException {
-        VirtualSite.install(folder, "apt-get install -y /usr/src/quorate/*.deb");
+        VirtualSite.install(folder, "apt-get install -y /usr/src/quorate/*.deb python3");
         try (var site = VirtualSite.open(folder)) {
             try {
                 site.switchOn(1);
