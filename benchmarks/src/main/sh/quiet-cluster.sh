@@ -3,7 +3,7 @@
 #
 #   quiet-cluster.sh SOURCE-TREE INSTALLED-TREE [pauses|pacemaker|idle]...      all without a word
 #
-# Environment: DAEMONS to pause (all of the suite), PAUSED nodes of the three ("1 2"), WORK as the folder of a second run.
+# Environment: DAEMONS to pause (all of the suite), PAUSED nodes of the three ("1 2"), WORK as a second run's folder.
 # clusters.bash reads tree and the settings, and sets disk and shared.
 # shellcheck disable=SC2034,SC2154
 set -eu
@@ -84,7 +84,8 @@ pauses() {
 of_daemons() {
     local n
     for ((n = 1; n <= nodes; n++)); do
-        site enter "q$n" sh -c "for d in ccsd cmand dlmd fenced rgmanager; do cat /proc/\$(cat /run/cluster/\$d.pid)/$1; done"
+        site enter "q$n" sh -c "for d in ccsd cmand dlmd fenced rgmanager; do
+            cat /proc/\$(cat /run/cluster/\$d.pid)/$1; done"
     done
 }
 
@@ -115,7 +116,8 @@ idle() {
     sleep 60
     row 'packets that a node receives in a second' "($(packets) - $sent) / 60 / $nodes"
     row 'CPU time of an idle node, % of a core' "($(cpu_seconds) - $cpu) / 0.6 / $nodes"
-    row 'anonymous memory of its daemons, MiB' "$(of_daemons status | awk '/^RssAnon/ { s += $2 } END { print s }') / 1024 / $nodes"
+    row 'anonymous memory of its daemons, MiB' \
+        "$(of_daemons status | awk '/^RssAnon/ { s += $2 } END { print s }') / 1024 / $nodes"
     # A node that holds locks would have to restart before it rejoins.
     site enter q6 /etc/init.d/rgmanager stop > /dev/null
     for n in 1 2 3; do heal; done

@@ -316,7 +316,7 @@ public final class Worker {
                 || runner.waiting() instanceof WaitCondition.AllStopped(var stop) && stop.waitsForPrimary();
     }
 
-    /** The main process of a resource has exited: it is checked as soon as nothing else goes on. */
+    /** A resource may have failed: it is checked as soon as nothing else goes on. */
     public void checkEarly(String node, EarlyChecks.Sign sign) {
         if (lock.isHeld()) {
             checks.note(node, sign);
