@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.simulation.daemon.SimulatedNode;
+import org.quorate.simulation.world.SimulatedProcess;
 
 /** A daemon is silent while its node's heartbeats go on. The token timeout is the default one. */
 class SilentDaemonsTest {
@@ -73,6 +74,19 @@ class SilentDaemonsTest {
 
             script.await("its removal", 5, () -> script.node(2).cmand().isEmpty());
             script.await("its fencing", () -> fenced(script).equals(List.of(2)));
+        });
+    }
+
+    @Test
+    void theLastManagersKeepWhatTheyKnowForTwoMinutes() {
+        play("two-nodes.conf", script -> {
+            var hung = List.of(script.process(1, "rgmanager"), script.process(2, "rgmanager"));
+            hung.forEach(SimulatedProcess::pause);
+            script.runFor(119);
+            assertThat(hung).allMatch(SimulatedProcess::isAlive);
+
+            script.await("their restart", 10, () -> hung.stream().noneMatch(SimulatedProcess::isAlive));
+            assertThat(fenced(script)).isEmpty();
         });
     }
 

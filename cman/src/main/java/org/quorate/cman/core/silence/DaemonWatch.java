@@ -189,10 +189,14 @@ public final class DaemonWatch {
 
     /** Whether a node is gone, and no manager is left that could say whether its services wait. */
     private boolean hasUnattendedLoss() {
-        var silent = board.othersWithSilent(RGMANAGER);
         return (!me.victims().isEmpty() || !me.epoch().names().containsAll(knownToManager.names()))
-                && me.epoch().groupMembers(Keepers.OWNER).stream()
-                        .allMatch(node -> node.equals(me.self().id()) || silent.contains(node));
+                && noOtherManagerAnswers();
+    }
+
+    private boolean noOtherManagerAnswers() {
+        var silent = board.othersWithSilent(RGMANAGER);
+        return me.epoch().groupMembers(Keepers.OWNER).stream()
+                .allMatch(node -> node.equals(me.self().id()) || silent.contains(node));
     }
 
     /** The locks of a dlmd die with it, and a new rgmanager must get its locks from dlmd. */
@@ -204,8 +208,9 @@ public final class DaemonWatch {
         if (daemon.keepsFallingSilent()) {
             return Ladder.Restart.FRUITLESS;
         }
-        return isSilent(DLMD) || !board.othersWithSilent(DLMD).isEmpty() ? Ladder.Restart.DISTURBING
-                : Ladder.Restart.POSSIBLE;
+        boolean disturbs = isSilent(DLMD) || !board.othersWithSilent(DLMD).isEmpty()
+                || name == RGMANAGER && noOtherManagerAnswers();
+        return disturbs ? Ladder.Restart.DISTURBING : Ladder.Restart.POSSIBLE;
     }
 
     /** The other members fence without a silent fenced, and a silent ccsd only holds up updates. */

@@ -29,7 +29,10 @@ record Ladder(Duration token) {
     enum Restart {
         /** A successor can take over. */
         POSSIBLE,
-        /** It can, but its join would stop all locking, because a dlmd is silent too. */
+        /**
+         * It can, but its join would stop all locking, because a dlmd is silent too. Or no peer is left to tell it the
+         * states of the services.
+         */
         DISTURBING,
         /** It can, but the last successors have fallen silent too. */
         FRUITLESS,
