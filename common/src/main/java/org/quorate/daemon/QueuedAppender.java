@@ -88,7 +88,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private ILoggingEvent note(long count) {
         return new LoggingEvent(QueuedAppender.class.getName(),
                 (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(QueuedAppender.class), Level.WARN,
-                count + " log lines were dropped because the log was too slow", null, null);
+                count + " log lines were dropped because the log was too slow or had no room", null, null);
     }
 
     /** The next line; null when there is none and will be none. */

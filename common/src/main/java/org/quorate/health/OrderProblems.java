@@ -58,8 +58,10 @@ record OrderProblems(OrderFacts facts, Map<Integer, ClusterStatus.Node> nodes) {
         if (!service.owner().isEmpty() && !isMember(reserved.node())) {
             return ProblemKind.SERVICE_UNKNOWN.ofService(service.name(), node).advised(remedy(reserved));
         }
-        return (service.state().equals("stopped") ? ProblemKind.SERVICE_DOWN : ProblemKind.SERVICE_FROZEN)
-                .ofService(service.name()).advised(remedy(reserved), node).since(service.sinceMs());
+        var problem = service.state().equals("stopped")
+                ? ProblemKind.SERVICE_DOWN.ofService(service.name()).since(service.sinceMs())
+                : ProblemKind.SERVICE_FROZEN.ofService(service.name());
+        return problem.advised(remedy(reserved), node);
     }
 
     private Remedy remedy(OrderFacts.Reserved reserved) {

@@ -34,7 +34,8 @@ record ServiceProblems(Survey survey) {
             var kind = hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN;
             problem = Remedy.forStopped(kind.ofService(name), service, survey.best());
         } else if (service.frozen()) {
-            problem = ProblemKind.SERVICE_FROZEN.ofService(name);
+            // The time of its state is not that of the pause.
+            return Optional.of(ProblemKind.SERVICE_FROZEN.ofService(name));
         } else if (service.partial()) {
             problem = ProblemKind.SERVICE_PARTIAL.ofService(name);
         } else if (state.equals("started") || state.equals("disabled")) {

@@ -63,7 +63,8 @@ class QueuedAppenderTest {
         assertThat(written).isEmpty();
         place.countDown();
         appender.flush(LONG);
-        assertThat(written).startsWith("first", "5 log lines were dropped because the log was too slow", "line 0")
+        assertThat(written)
+                .startsWith("first", "5 log lines were dropped because the log was too slow or had no room", "line 0")
                 .endsWith("line " + (QueuedAppender.MOST_LINES - 1), "error");
     }
 

@@ -38,6 +38,8 @@ class HungCheckTest {
               </rm>""";
     private static final String SCRIPT = """
             #!/bin/sh
+            # The nodes share these files, and the first one only probes.
+            ip -o address | grep -qF 10.77.0.2/ || { [ "$1" = stop ] && exit 0 || exit 3; }
             case $1 in
             start) touch "$0.runs" ;;
             stop) rm -f "$0.runs" ;;
@@ -113,10 +115,12 @@ class HungCheckTest {
 
     @Test
     void warnsOfAnOrderThatThePeerMissesAndKeepsAPausedPeer() throws Exception {
-        assertThat(one.run("quorate", "service", "stop", "web").out()).contains("Done").doesNotContain("misses");
+        assertThat(one.run("quorate", "service", "stop", "web").out()).contains("settled").doesNotContain("misses");
         assertThat(one.run("clusvcadm", "--hands-off", "-m", "10.77.0.2").status()).isZero();
         two.signal("rgmanager", "TERM");
         await().atMost(LIMIT).until(() -> !two.lives("rgmanager"));
+        assertThat(two.run("quorate", "status").out()).containsOnlyOnce("no rgmanager");
+        assertThat(two.run("quorate", "stop", "--dry-run").out()).contains("quorum holds").doesNotContain("unknown");
         two.run("cman_tool", "leave", "-w").well();
 
         assertThat(one.run("quorate", "service", "stop", "web").out()).contains("10.77.0.2 is absent and misses");
@@ -132,6 +136,8 @@ class HungCheckTest {
 
         await().atMost(LIMIT).untilAsserted(() -> assertThat(one.run("quorate", "status").out())
                 .contains("rgmanager does not answer on 10.77.0.2", "restarted after 30 s of silence"));
+        assertThat(one.run("quorate", "service", "stop", "web", "--dry-run").out())
+                .contains("Note: rgmanager on 10.77.0.2 does not answer");
         await().atMost(LIMIT.multipliedBy(2)).until(() -> two.logs().contains("service:db still runs here; adopting"));
         assertThat(one.logs()).contains("rgmanager on 10.77.0.2 has not answered for 5 s");
         assertThat(two.lives("cmand")).isTrue();

@@ -23,8 +23,13 @@ record SilentNodes(List<SilentDaemon> silent) {
     }
 
     PlannedChange objectTo(PlannedChange change) {
-        return silent.stream().filter(one -> one.endangersNode() && change.changes() && change.settles()).findFirst()
-                .map(one -> change.with(change.effect().risking(one.daemon().program() + " on " + one.node()
-                        + " does not answer, so a service could stay down, or that node be fenced"))).orElse(change);
+        return change.changes() && change.settles()
+                ? change.with(silent.stream().map(SilentNodes::effectOf).reduce(change.effect(), Effect::and)) : change;
+    }
+
+    private static Effect effectOf(SilentDaemon one) {
+        String fact = one.daemon().program() + " on " + one.node() + " does not answer, so ";
+        return one.endangersNode() ? Effect.NONE.risking(fact + "a service could stay down, or that node be fenced")
+                : Effect.NONE.noting("Note: " + fact + "this may wait, or have to be repeated; " + one.outlook());
     }
 }

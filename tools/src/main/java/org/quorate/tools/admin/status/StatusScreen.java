@@ -103,9 +103,13 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
     }
 
     private List<String> row(ClusterStatus.Node node) {
-        return List.of(node.name(), node.state(), notes(node.name().equals(report.status().node()) ? "this node" : "",
+        boolean self = node.name().equals(report.status().node());
+        // Only the local rgmanager knows of the others.
+        boolean unmanaged = node.state().equals("member") && !node.rgmanager()
+                && (self || report.status().servicesKnown());
+        return List.of(node.name(), node.state(), notes(self ? "this node" : "",
                 node.maintenance() ? "drained" : "", report.status().isHandsOff(node.name()) ? "paused" : "",
-                node.state().equals("member") && !node.rgmanager() ? "no rgmanager" : ""));
+                unmanaged ? "no rgmanager" : ""));
     }
 
     private List<String> services() {
