@@ -35,16 +35,17 @@ class SwappingNodeTest {
             fallocate -l 1200M /swap && chmod 600 /swap && mkswap /swap && swapon /swap
             systemctl start rgmanager
             """;
-    /** Writes to more pages than the machine has, again and again. */
+    /** Writes to more pages than the machine has, until two minutes have passed and a gigabyte is swapped out. */
     private static final String THRASH = """
             systemd-run --unit hog python3 -c '
             import mmap, time
             size, end = 2200 << 20, None
             memory = mmap.mmap(-1, size, mmap.MAP_PRIVATE)
+            swapped = lambda: int(dict(map(str.split, open("/proc/vmstat")))["pswpout"])
             while True:
                 for page in range(0, size, 4096):
                     memory[page] = 1
-                    if end and time.monotonic() > end:
+                    if end and page % (1 << 20) == 0 and time.monotonic() > end and swapped() > 1 << 18:
                         open("/run/thrashed", "w").close()
                         raise SystemExit
                 end = end or time.monotonic() + 120'
