@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,8 +44,9 @@ class DocumentationTest {
         var missing = new ArrayList<>(matches(DOCS.resolve("troubleshooting.md"), "(?m)^\\| \"([^\"]+)\""));
         assertThat(missing).isNotEmpty();
         for (String module : matches(Build.HOME.resolve("pom.xml"), "<module>(.*)</module>")) {
-            for (Path source : files(Build.HOME.resolve(module).resolve("src"), ".java")) {
-                if (source.startsWith(Build.HOME.resolve(module).resolve("src/test"))) {
+            Path src = Build.HOME.resolve(module).resolve("src");
+            for (Path source : Stream.concat(files(src, ".java").stream(), files(src, ".sh").stream()).toList()) {
+                if (source.startsWith(src.resolve("test"))) {
                     continue;
                 }
                 String joinedLiterals = Files.readString(source).replaceAll("\"\\s+\\+ \"", "");
