@@ -30,7 +30,7 @@ class CmanLinkTest {
             if (request instanceof CmanRequest.Subscribe) {
                 session.tell(new CmanEvent.EpochInstalled(Epoch.NONE));
                 session.reply(id, new CmanReply.Done());
-            } else {
+            } else if (!(request instanceof CmanRequest.Send)) {
                 session.close();
             }
         };
