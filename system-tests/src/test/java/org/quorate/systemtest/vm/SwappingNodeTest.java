@@ -21,7 +21,7 @@ class SwappingNodeTest {
             cat > /etc/plain <<'END'
             #!/bin/sh
             case $1 in
-                start) setsid sleep 9000 & echo $! > /run/plain.pid ;;
+                start) setsid python3 /etc/hog.py & echo $! > /run/plain.pid ;;
                 stop) [ ! -e /run/plain.pid ] || kill $(cat /run/plain.pid); rm -f /run/plain.pid ;;
                 status) kill -0 $(cat /run/plain.pid) || exit 3 ;;
             esac
@@ -35,10 +35,12 @@ class SwappingNodeTest {
             fallocate -l 1200M /swap && chmod 600 /swap && mkswap /swap && swapon /swap
             systemctl start rgmanager
             """;
-    /** Writes to more pages than the machine has, until two minutes have passed and a gigabyte is swapped out. */
-    private static final String THRASH = """
-            systemd-run --unit hog python3 -c '
-            import mmap, time
+    /** The service. It writes to more pages than the machine has, for two minutes and a gigabyte of swap. */
+    private static final String HOG = """
+            cat > /etc/hog.py <<'END'
+            import mmap, os, signal, time
+            while not os.path.exists("/run/thrash"):
+                time.sleep(1)
             size, end = 2200 << 20, None
             memory = mmap.mmap(-1, size, mmap.MAP_PRIVATE)
             swapped = lambda: int(dict(map(str.split, open("/proc/vmstat")))["pswpout"])
@@ -47,8 +49,9 @@ class SwappingNodeTest {
                     memory[page] = 1
                     if end and page % (1 << 20) == 0 and time.monotonic() > end and swapped() > 1 << 18:
                         open("/run/thrashed", "w").close()
-                        raise SystemExit
-                end = end or time.monotonic() + 120'
+                        signal.pause()
+                end = end or time.monotonic() + 120
+            END
             """;
     private static final String PROCESSES = "cat /run/plain.pid /run/cluster/*.pid";
     private static final long PAGES_OF_A_GIGABYTE = 1 << 18;
@@ -59,7 +62,7 @@ class SwappingNodeTest {
         try (var site = VirtualSite.open(folder)) {
             try {
                 site.switchOn(1);
-                site.sh(1, START);
+                site.sh(1, HOG + START);
                 site.await("the service", () -> site.at(1, "test -e /run/plain.pid").success());
                 String processes = site.sh(1, PROCESSES);
 
@@ -75,7 +78,7 @@ class SwappingNodeTest {
     }
 
     private static void thrash(VirtualSite site) {
-        site.sh(1, THRASH);
+        site.sh(1, "touch /run/thrash");
         site.await("the end of the swapping", () -> site.at(1, "test -e /run/thrashed").success());
         long pages = Long.parseLong(site.sh(1, "sed -n 's/^pswpout //p' /proc/vmstat"));
         System.out.println("pages swapped out: " + pages);
