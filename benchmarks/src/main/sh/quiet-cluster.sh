@@ -99,6 +99,8 @@ heal() {
     sleep 10
     site enter q6 nft 'table ip cut { chain in { type filter hook input priority 0; iifname "bond1" drop; }; }'
     await last_epoch_has 'with 1 of' || fail "there is no partition"
+    # Not in step with the search.
+    sleep "$((RANDOM % 2)).$((RANDOM % 10))"
     site enter q6 nft flush ruleset
     began=$EPOCHREALTIME
     await last_epoch_has 'with 6 of' || fail "the partition does not heal"
@@ -120,7 +122,7 @@ idle() {
         "$(of_daemons status | awk '/^RssAnon/ { s += $2 } END { print s }') / 1024 / $nodes"
     # A node that holds locks would have to restart before it rejoins.
     site enter q6 /etc/init.d/rgmanager stop > /dev/null
-    for n in 1 2 3; do heal; done
+    for n in {1..9}; do heal; done
     tear_down
 }
 
