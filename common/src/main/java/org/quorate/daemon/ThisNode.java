@@ -16,6 +16,7 @@ import org.quorate.wire.peer.ClusterKeyException;
 import org.quorate.wire.peer.KeyFiles;
 import org.quorate.wire.peer.Keyring;
 import org.quorate.wire.peer.PeerSockets;
+import org.quorate.wire.peer.TlsSelfTest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +65,7 @@ public record ThisNode(NodeConfig node, InetAddress address) {
     /**
      * The sockets on which this cluster's daemons speak to each other.
      *
-     * @throws StartFailure when there is no usable key and the configuration does not say that none is wanted
+     * @throws StartFailure when the configuration wants TLS, but there is no usable key or Java forbids it
      */
     public static PeerSockets sockets(Context context, ClusterConfig config) throws StartFailure {
         if (!config.totem().secauth()) {
@@ -72,7 +73,12 @@ public record ThisNode(NodeConfig node, InetAddress address) {
                     + " cluster's state");
             return PeerSockets.open();
         }
-        return PeerSockets.keyed(keyring(context));
+        var sockets = PeerSockets.keyed(keyring(context));
+        var forbidden = sockets.tls().filter(_ -> config.nodes().size() > 1).flatMap(TlsSelfTest::problem);
+        if (forbidden.isPresent()) {
+            throw new StartFailure(ExitStatus.BAD_CONFIGURATION, forbidden.get());
+        }
+        return sockets;
     }
 
     /**

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS 1.3 in which both sides prove that they have the cluster key: an Ed25519 key pair is derived from it, each side
+ * TLS 1.3 in which both sides prove that they have the cluster key: a key pair is derived from it, each side
  * shows a certificate over that public key, and accepts no other. Whoever lacks the cluster key cannot sign the
  * handshake. During a change, the two sides use the newest key that both hold. A connection ends with its key.
  */
@@ -45,7 +45,7 @@ public final class KeyedTls {
                 context.init(new KeyManager[] {identities}, new TrustManager[] {new OnlyHeldKeys(identities)}, null);
                 return new Generation(keys, identities, context);
             } catch (GeneralSecurityException missing) {
-                throw new IllegalStateException("this Java has no TLS 1.3 with Ed25519", missing);
+                throw new IllegalStateException("this Java has no TLS 1.3", missing);
             }
         }
 
@@ -55,7 +55,8 @@ public final class KeyedTls {
             parameters.setNeedClientAuth(true);
             // Each group that is offered costs a key pair, so there are only two. FIPS policies forbid x25519.
             parameters.setNamedGroups(new String[] {"x25519", "secp256r1"});
-            parameters.setApplicationProtocols(identities.aliases().toArray(String[]::new));
+            parameters.setApplicationProtocols(identities.keyNames());
+            parameters.setSignatureSchemes(identities.signatureSchemes());
             return parameters;
         }
     }
