@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.config.Secrets;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
@@ -27,6 +28,10 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
     static final Duration LEAST_LIMIT = Duration.ofSeconds(120);
 
     private static final long SLACK_SECONDS = 30;
+
+    /** Pacemaker turns an agent's own timeouts off, so slow devices work there that would fail with the defaults. */
+    private static final List<Setting> PATIENCE =
+            List.of(new Setting("power_timeout", "60"), new Setting("shell_timeout", "20"));
 
     public AgentInput {
         lines = List.copyOf(lines);
@@ -65,6 +70,15 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
                 .filter(one -> Secrets.isSecret(one.name(), one.type(), one.summary()))
                 .map(AgentDescription.Parameter::name).collect(Collectors.toSet());
         return new AgentInput(List.copyOf(chosen.values()), translations, secrets);
+    }
+
+    /** The same with more time to switch, unless cluster.conf sets it or the agent's default is longer. */
+    AgentInput patient(AgentMetadata agent) {
+        var longer = PATIENCE.stream().filter(one -> value(one.name()).isEmpty()).filter(one -> {
+            long usual = seconds(one.name(), agent);
+            return usual > 0 && usual < Long.parseLong(one.value());
+        });
+        return new AgentInput(Stream.concat(lines.stream(), longer).toList(), translations, secrets);
     }
 
     /** A line end inside a value would begin an argument of its own. */

@@ -304,7 +304,7 @@ public final class MethodRun {
         }
         logSpelling(device, input);
         try {
-            var end = run(program.get(), input, input.limit(metadataOf(device)));
+            var end = run(program.get(), input.patient(metadataOf(device)), input.limit(metadataOf(device)));
             var shown = new FenceAgentProcess.End(end.status(), end.output(), input.withoutSecrets(end.why()));
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
                     end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : shown.why()));

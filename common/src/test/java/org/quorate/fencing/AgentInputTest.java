@@ -98,6 +98,24 @@ class AgentInputTest {
         assertThat(input.limit(blade)).as(because).isEqualTo(Duration.ofSeconds(seconds));
     }
 
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        port=1          | 20  | 60 | a short default is raised
+        power_timeout=5 | 20  | 5  | cluster.conf wins
+        port=1          | 150 |    | a long default stays
+        port=1          | 0   |    | so does no limit
+        """)
+    void aDeviceGetsTimeToSwitch(String own, int usual, String told, String because) {
+        var agent = AgentMetadata.parse("""
+                <resource-agent><parameters><parameter name="power_timeout"><content default="%d"/></parameter>
+                </parameters></resource-agent>""".formatted(usual).getBytes(UTF_8)).orElseThrow();
+
+        var input = AgentInput.of(device(own, "ip=h"), "n2", Optional.empty(), agent).patient(agent);
+
+        assertThat(input.value("power_timeout")).as(because).isEqualTo(Optional.ofNullable(told));
+        assertThat(input.value("shell_timeout")).as("this agent has none").isEmpty();
+    }
+
     private static FenceDevice device(String own, String shared) {
         return new FenceDevice("dev", "fence_blade", settings(own), settings(shared));
     }

@@ -181,6 +181,14 @@ class FencingTest {
     }
 
     @Test
+    void givesASlowDeviceItsTime() {
+        var result = CibText.of(primitive("a", "stonith:fence_apc", parameters("pcmk_reboot_timeout=8min"))).imported();
+        assertThat(result.elements("fencedevice"))
+                .containsExactly("fencedevice name=a agent=fence_apc power_timeout=480");
+        assertThat(result.err()).doesNotContain("pcmk_reboot_timeout");
+    }
+
+    @Test
     void looksThroughTheWrappersOfAgentsAndPlugins() {
         var result = CibText.of(primitive("a", "stonith:rhcs/apc"),
                 primitive("b", "stonith:fence_legacy", parameters("plugin=ibmhmc")),

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.edit.NewElement;
 import org.quorate.tools.pacemaker.cib.Resource;
+import org.quorate.tools.pacemaker.cib.Seconds;
 import org.quorate.tools.pacemaker.cib.Values;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Tag;
@@ -140,6 +141,12 @@ final class FenceDevice {
             } else if (!value.equalsIgnoreCase("dynamic")) {
                 passed.put(parameter, value);
             }
+        }
+        String limit = action.equals("off") ? "pcmk_off_timeout" : "pcmk_reboot_timeout";
+        long seconds = Seconds.parse(parameters.word(limit, "")).orElse(0);
+        if (seconds > 0 && !waitsForDump() && !agent.equals(FencePlugins.BRIDGE)
+                && passed.putIfAbsent("power_timeout", Long.toString(seconds)) == null) {
+            lost.remove(limit);
         }
         if (!lost.isEmpty()) {
             notes.approximated(resource.origin(), "no counterpart for " + String.join(", ", lost)
