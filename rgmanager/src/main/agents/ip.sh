@@ -303,11 +303,12 @@ count_loss() {
 }
 
 # nodad, for IPv6: we have looked for a duplicate ourselves; the kernel would keep the address unusable for seconds.
+# Without preferred_lft 0, the node's own connections would come from this address, and break when it moves.
 add() {
     if [ "$family" = inet ]; then
         ip -4 addr add "$address/${prefix:-$length}" dev "$device"
     else
-        ip -6 addr add "$address/${prefix:-$length}" dev "$device" nodad
+        ip -6 addr add "$address/${prefix:-$length}" dev "$device" nodad preferred_lft 0
     fi
 }
 

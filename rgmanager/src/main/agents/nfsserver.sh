@@ -102,8 +102,15 @@ take_seats() {
             make_directory_for "$(stat -L -c %u:%g "$seat/$what")" "$(stat -L -c %a "$seat/$what")" "$state/$what" ||
                 return 1
         fi
+        copy_label "$seat/$what" "$state/$what"
         in_directory "$state/$what" mount --no-canonicalize --bind /proc/self/cwd "$seat/$what" || return 1
     done
+}
+
+# copy_label FROM TO: SELinux lets the NFS daemons open only files with the label of their own folder.
+copy_label() {
+    [ ! -e /sys/fs/selinux/enforce ] || in_directory "$2" chcon -hR --reference="$1" . ||
+        ocf_log warn "cannot give $2 the SELinux label of $1; clients may lose their locks at a failover"
 }
 
 leave_seats() {

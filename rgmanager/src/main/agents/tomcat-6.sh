@@ -35,7 +35,7 @@ validate() {
     config=${OCF_RESKEY_config_file:-/etc/tomcat6/tomcat6.conf}
 }
 
-# read_settings: sets home, base and owner, from the variables of the configuration file.
+# read_settings: sets home, base, owner and starter, from the variables of the configuration file.
 read_settings() {
     set -a
     . "$config"
@@ -43,6 +43,9 @@ read_settings() {
     base=${CATALINA_BASE:-${CATALINA_HOME:-}}
     home=${CATALINA_HOME:-$base}
     owner=${TOMCAT_USER:-$(first_user tomcat "${base##*/}")}
+    starter=$home/bin/catalina.sh
+    # Red Hat's packages lack that script.
+    [ -e "$starter" ] || [ ! -e "$home/bin/bootstrap.jar" ] || starter=${JAVA_HOME:+$JAVA_HOME/bin/}java
 }
 
 equipment() {
@@ -51,7 +54,7 @@ equipment() {
         return "$OCF_ERR_CONFIGURED"
     fi
     read_settings
-    find_program "$home/bin/catalina.sh" || return "$OCF_ERR_INSTALLED"
+    find_program "$starter" || return "$OCF_ERR_INSTALLED"
     if [ ! -r "$base/conf/server.xml" ]; then
         ocf_log err "$config: CATALINA_BASE=\"$base\" has no conf/server.xml"
         return "$OCF_ERR_CONFIGURED"
@@ -95,7 +98,7 @@ configure() {
 check_needs() {
     needs_file "$config" && ! is_brought "$config" && only_root_controls "$config" || return
     read_settings > /dev/null
-    needs_program "$home/bin/catalina.sh"
+    needs_program "$starter"
     needs_file "$base/conf/server.xml"
     needs_user "${owner:-root}"
 }
@@ -110,8 +113,21 @@ start() {
     fi
     export CATALINA_HOME="$home" CATALINA_BASE="$base"
     unset CATALINA_PID
-    launch "$owner" "$program" run -config "$folder/server.xml"
+    case $starter in
+        *.sh) launch "$owner" "$program" run -config "$folder/server.xml" ;;
+        *) launch_bootstrap ;;
+    esac
     await_ready 120 || return "$OCF_ERR_GENERIC"
+}
+
+launch_bootstrap() {
+    # As for catalina.sh, the options may have quotes.
+    eval "set -- ${JAVA_OPTS:-} ${CATALINA_OPTS:-}"
+    launch "$owner" "$program" "$@" -classpath "$home/bin/bootstrap.jar:$home/bin/tomcat-juli.jar" \
+        "-Dcatalina.home=$home" "-Dcatalina.base=$base" "-Djava.io.tmpdir=${CATALINA_TMPDIR:-$base/temp}" \
+        -Djava.util.logging.manager=org.apache.juli.ClassLoaderLogManager \
+        "-Djava.util.logging.config.file=$base/conf/logging.properties" \
+        org.apache.catalina.startup.Bootstrap -config "$folder/server.xml" start
 }
 
 # It says so once its connectors listen: in the language of its Java, but always where it says it and how long it took.

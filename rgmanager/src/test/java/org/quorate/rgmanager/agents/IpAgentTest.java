@@ -71,6 +71,14 @@ class IpAgentTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"10.7.0.", "fd07::"})
+    void theNodesOwnConnectionsKeepItsOwnAddress(String network) {
+        assertThat(agent("start", network + "3").status()).isZero();
+
+        assertThat(node.sh("ip route get " + network + "2")).contains("src " + network + "1 ");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"10.7.0.61", "fd07::61"})
     void putsAnAddressBackUnlessItKeepsVanishing(String address) {
         for (int loss = 1; loss < 5; loss++) {

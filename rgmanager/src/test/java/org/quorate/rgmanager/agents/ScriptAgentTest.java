@@ -59,7 +59,7 @@ class ScriptAgentTest {
           sed -i '1s,sh,gone,' $f                      | 5      | its interpreter /bin/gone is not installed
           sed -i '1s,/bin/sh, /usr/bin/env gone,' $f   | 5      | its interpreter gone is not installed
           sed -i 's/$/\\r/' $f                         | 5      | the first line ends with a carriage return
-          sed -i '1s/^/\\xef\\xbb\\xbf/; 2s/^/a=(1);/' $f | 5   | begins with a byte order mark
+          sed -i '1s/^/\\xef\\xbb\\xbf/; 2s/^/print(1);/' $f | 5   | begins with a byte order mark
           sed -i '1s/^/\\xff\\xfe/' $f                 | 5      | begins with a UTF-16 byte order mark
         """)
     void aScriptThatCannotRunIsNotTakenForStopped(String damage, int status, String message) throws IOException {

@@ -8,16 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent {@code tomcat-6} with the server that Debian packages. */
 @Tag("nightly")
 class TomcatAgentTest extends ServerAgentFixture {
-    @Test
-    void tomcatGetsAConnectorForEachAddress() throws IOException {
+    @ParameterizedTest(name = "with catalina.sh: {0}")
+    @ValueSource(booleans = {true, false})
+    void tomcatGetsAConnectorForEachAddress(boolean script) throws IOException {
         var home = Path.of("/usr/share/tomcat10");
         assumeTrue(Files.isDirectory(home), "needs tomcat10");
         node.needs("java");
+        if (!script) {
+            node.sh("cp -rL " + home + " " + folder + "/home; rm " + folder + "/home/bin/*.sh");
+            home = folder.resolve("home");
+        }
         node.sh("cd " + folder + "; mkdir -p base/logs base/work base/temp base/webapps; chmod 755 base; "
                 + "cp -r /etc/tomcat10 base/conf; chown -R tomcat base; "
                 + "sed -i 's/<Server port=\"[^\"]*\"/<Server port=\"8005\"/' base/conf/server.xml");
