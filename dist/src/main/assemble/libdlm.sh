@@ -16,9 +16,16 @@ if ! echo '#include <pthread.h>' | ${CC:-cc} -E - >/dev/null 2>&1; then
     exit 0
 fi
 
+# glibc 2.34 gave these functions new versions, although the old ones still work. Linking against a stand-in leaves
+# their version open, and loads libpthread, which has them in older releases. So the result runs with glibc 2.28.
+stand_in=$(mktemp)
+trap 'rm -f "$stand_in"' EXIT
+printf 'void %s(void) {}\n' __libc_start_main pthread_create pthread_detach pthread_testcancel |
+    ${CC:-cc} -x c -shared -nostdlib -Wl,-soname,libpthread.so.0 -o "$stand_in" -
+
 compile() {
     ${CC:-cc} -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -fstack-protector-strong -fPIC -pthread ${CFLAGS:--s} \
-        frame.c handle.c lockspace.c locks.c default.c "$@"
+        frame.c handle.c lockspace.c locks.c default.c "$@" "$stand_in"
 }
 
 mkdir -p "$lib/pkgconfig" "$tree/usr/include/quorate" "$tree/usr/sbin"

@@ -2,7 +2,8 @@
 # What "rejoin" and "reset-timer" share: a line in cmand's log, and the reset of this node. Reads root and tree.
 
 log() {
-    echo "$(date '+%F %T.%3N') cmand WARN  $1" >> "$root/var/log/cluster/cmand.log" &     # the disk may hang
+    stamp=$(date '+%F %T.%N')           # the date of uutils takes no width
+    echo "${stamp%??????} cmand WARN  $1" >> "$root/var/log/cluster/cmand.log" &     # the disk may hang
     timeout 1 logger -t cmand "$1"
 }
 

@@ -23,6 +23,8 @@ use_copy() {
             sleep 0.5
         done
     fi
+    # fapolicyd lets only root open a jar that no package owns.
+    { true < "$copies/$version/quorate-dist.jar"; } 2>/dev/null || return 1
     files=$copies/$version
     exec 4< "$files/quorate-dist.jar"   # marks the copy as in use, see make_copy
 }

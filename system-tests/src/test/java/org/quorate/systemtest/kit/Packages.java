@@ -20,6 +20,11 @@ public final class Packages {
     /** A shell line that gives a machine a Java of its own, {@code /usr/lib/jvm/runtime}. */
     public static final String UNPACK_JAVA = "mkdir -p /usr/lib/jvm && dpkg-deb -x /usr/src/quorate/*runtime*.deb"
             + " /tmp/java && mv /tmp/java/usr/lib/quorate/runtime /usr/lib/jvm";
+    /** What an rpm must provide to stand for a system with the oldest glibc that is supported. */
+    public static final String RPM_SYSTEM = "Provides: /bin/sh /etc/init.d /usr/bin/ps /usr/sbin/ip /usr/sbin/useradd"
+            + " coreutils diffutils findutils gawk glibc = 2.28 grep gzip iputils libstdc++.so.6()(64bit)"
+            + " libz.so.1()(64bit) pam psmisc sed tar util-linux";
+
     /** Each build empties this folder. */
     private static final Path STAGE = Build.HOME.resolve("packaging/target/stage");
     private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -79,8 +79,7 @@ class PackagesTest {
     void rpmsInstallUpgradeUnderARunningNodeAndErase() throws Exception {
         // As on RHEL. A package without files stands for RHEL's packages.
         sh("mkdir /etc/rc.d; mv /etc/init.d /etc/rc.d; ln -s rc.d/init.d /etc");
-        installRpm("base", "Provides: /bin/sh chkconfig coreutils diffutils findutils gawk glibc = 2.34 grep gzip"
-                + " iproute iputils libstdc++ pam procps-ng psmisc sed shadow-utils tar util-linux zlib", "");
+        installRpm("base", Packages.RPM_SYSTEM, "");
         var fresh = files();
         assertThat(sh("! rpm -i quorate-[0-9a]*.rpm 2>&1")).contains("or quorate-runtime) is needed");
         sh("rpm -i *.rpm; rpm -Va");

@@ -175,12 +175,11 @@ class RepositoriesTest {
                 rm -rf /etc/init.d /etc/yum.repos.d /etc/dnf/repos.d
                 ln -s rc.d/init.d /etc
                 printf '%s\\n' Name:base Version:1 Release:1 Summary:x License:x \\
-                    'Provides: /bin/sh chkconfig coreutils diffutils findutils gawk glibc = 2.34 grep gzip iproute' \\
-                    'Provides: iputils libstdc++ procps-ng psmisc sed tar util-linux zlib' \\
+                    'PROVIDES' \\
                     %description %files > /tmp/spec
                 rpmbuild -bb -D '_topdir /tmp/rpm' /tmp/spec
                 rpm -i /tmp/rpm/RPMS/*/base-*.rpm
-                """);
+                """.replace("PROVIDES", Packages.RPM_SYSTEM));
         addRepository("/etc/yum.repos.d/quorate.repo", "ini", "/etc/pki/rpm-gpg/quorate.asc");
     }
 
