@@ -7,6 +7,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** A file whose first line is a password, as editors save it: UTF-8, or UTF-16 with a byte order mark. */
 public final class PasswordFile {
@@ -20,8 +22,21 @@ public final class PasswordFile {
      * @throws IOException with one line that names the file and the cause
      */
     public static String read(Path file) throws IOException {
+        return lines(file).getFirst();
+    }
+
+    /**
+     * Reads all lines, of which there is at least one.
+     *
+     * @throws IOException with one line that names the file and the cause
+     */
+    public static List<String> lines(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return firstLine(in.readNBytes(MOST_BYTES));
+            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
+            if (bytes.length > MOST_BYTES) {
+                throw new IOException("the file is larger than " + MOST_BYTES / 1024 + " KiB");
+            }
+            return decode(bytes);
         } catch (IOException failed) {
             throw new IOException("cannot read a password from " + file + ": " + switch (failed) {
                 case NoSuchFileException _ -> "no such file";
@@ -32,12 +47,13 @@ public final class PasswordFile {
         }
     }
 
-    private static String firstLine(byte[] bytes) throws IOException {
+    private static List<String> decode(byte[] bytes) throws IOException {
         String text = SavedText.charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         if (text.indexOf(0) >= 0) {
             throw new CharacterCodingException();
         }
-        return text.substring(text.startsWith("\uFEFF") ? 1 : 0).lines().findFirst()
+        return Optional.of(text.substring(text.startsWith("\uFEFF") ? 1 : 0).lines().toList())
+                .filter(lines -> !lines.isEmpty())
                 .orElseThrow(() -> new IOException("the file is empty"));
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.config.host.LinkAddresses;
 import org.quorate.config.host.LocalHost;
 import org.quorate.config.host.LocalNode;
 import org.quorate.system.StateLine;
+import org.quorate.system.WaitNote;
 import org.quorate.time.Clock;
 import org.quorate.wire.server.LinkListener;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class NodeWait {
         String last = stored.read();
         boolean known = config.node(last).isPresent() && wish.nodeName().orElse(last).equals(last);
         var node = known ? retry(context, config, wish, last) : ThisNode.find(config, wish);
+        note(context, Optional.empty());
         try {
             stored.write(node.node().name());
         } catch (IOException failed) {
@@ -43,6 +45,19 @@ public final class NodeWait {
                     failed.getMessage());
         }
         return node;
+    }
+
+    private static void note(Context context, Optional<String> wait) {
+        var note = new WaitNote(context.paths());
+        try {
+            if (wait.isPresent()) {
+                note.write(wait.get());
+            } else {
+                note.remove();
+            }
+        } catch (IOException failed) {
+            LOG.debug("cannot tell the commands of the wait: {}", failed.getMessage());
+        }
     }
 
     private static ThisNode retry(Context context, ClusterConfig config, LocalNode.Wish wish, String name)
@@ -62,6 +77,7 @@ public final class NodeWait {
                 if (!missing.getMessage().equals(reported)) {
                     reported = missing.getMessage();
                     context.reportWait("waiting for the network: " + reported);
+                    note(context, Optional.of(context.name() + " waits for the network: " + reported));
                 }
                 if (!context.extendStart() && end.isBefore(Clock.MONOTONIC.now()) || Daemon.endsWithin(RETRY)) {
                     throw missing;

@@ -15,8 +15,8 @@ import org.quorate.wire.internal.MemberProbes;
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
         List<ClusterStatus.Service> services) {
     Stream<HealthProblem> all() {
-        return Stream.of(unchecked(), releases(), untestable(), probes.stream().flatMap(this::obstacles), reports
-                .stream().flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))))
+        return Stream.of(unchecked(), releases(), untestable(), platforms(), probes.stream().flatMap(this::obstacles),
+                reports.stream().flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))))
                 .flatMap(some -> some);
     }
 
@@ -69,6 +69,11 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
     private Stream<HealthProblem> untestable() {
         return probes.stream().flatMap(member -> member.untestable().entrySet().stream().map(device -> ProblemKind
                 .FENCE_DEVICE_UNTESTABLE.ofCluster(device.getKey()).because(device.getValue()).seenBy(member.node())));
+    }
+
+    private Stream<HealthProblem> platforms() {
+        return probes.stream().filter(member -> !member.platform().isEmpty()).map(member -> ProblemKind.PLATFORM
+                .ofNode(member.node()).because(String.join(". ", member.platform())).seenBy(member.node()));
     }
 
     private Stream<HealthProblem> unchecked() {

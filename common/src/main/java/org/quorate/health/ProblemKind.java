@@ -19,7 +19,8 @@ public enum ProblemKind {
             "Nothing is known of {1}, where services may be running. Switch nothing off, but run quorate status there"
                     + " and check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
-            "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."),
+            "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."
+                    + " On a busy machine, run quorate check -t 10."),
     FENCING_UNTESTED(Severity.UNKNOWN, "{0} has not tested the fence devices",
             "Remove the cause, then run quorate check --now again."),
     UNPREDICTED(Severity.UNKNOWN, "It is not known whether the cluster would survive a failure",
@@ -164,6 +165,8 @@ public enum ProblemKind {
                     + " effect."),
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
+    PLATFORM(Severity.WARNING, "A setting of the operating system will break {0}",
+            "Run the command that the cause names, on {0}."),
     FILE_DIFFERS(Severity.WARNING, "cluster.conf on {0} is not the active one",
             "Activate the change there with quorate config apply /etc/cluster/cluster.conf, or undo it. ccs_tool"
                     + " status says more."),

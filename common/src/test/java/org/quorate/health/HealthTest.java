@@ -74,6 +74,7 @@ class HealthTest {
             warning  | one outlet, alone                                    | fence-settings
             warning  | n2 lacks /x -p hunter2                               | node-lacks
             warning  | n2 lacks /x, n3 lacks /y                             | node-lacks node-lacks
+            warning  | n3 has the setting x                                 | platform
             warning  | n3 boots /x, web disabled                            | starts-at-boot
             warning  | n3 newer                                             | release-differs
             warning  | n3 edited                                            | file-differs

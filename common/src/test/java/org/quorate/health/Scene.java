@@ -110,7 +110,8 @@ final class Scene {
         return new MemberProbes(readiness(node), after(node + " fails ").map(Obstacle.Kind::valueOf)
                 .map(kind -> new Obstacle(kind, kind == Obstacle.Kind.SCRIPT || kind == Obstacle.Kind.NETWORK
                         ? WEB.text() : "", "tried")).toList(), 0,
-                after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")));
+                after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")),
+                after(node + " has the setting ").toList());
     }
 
     /** The kind that rgmanager gives a decision with these words. */

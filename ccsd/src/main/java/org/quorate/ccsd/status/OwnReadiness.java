@@ -24,7 +24,9 @@ import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.network.AltName;
 import org.quorate.system.Paths;
+import org.quorate.system.PlatformFaults;
 import org.quorate.system.Version;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
@@ -51,6 +53,8 @@ final class OwnReadiness {
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
+    /** What the latest inspection has found in the operating system. */
+    private volatile List<String> platform = List.of();
 
     OwnReadiness(Paths paths, String node, Supplier<Optional<String>> keyProblem) {
         this.paths = paths;
@@ -106,7 +110,7 @@ final class OwnReadiness {
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
-                tested.untestable());
+                tested.untestable(), platform);
     }
 
     /** Has this node's fenced test all devices; says why it did not. */
@@ -132,6 +136,8 @@ final class OwnReadiness {
 
     private Inspection tryFiles(ClusterConfig config) throws IOException {
         var found = Inspection.of(config, node, paths, programs);
+        platform = new PlatformFaults(paths).all(config.nodes().stream().flatMap(one ->
+                Stream.concat(Stream.of(one.name()), one.altName().map(AltName::name).stream())).toList());
         var obstacles = new ArrayList<>(found.obstacles());
         StateProbe.of(paths.stateFolder()).ifPresent(obstacles::add);
         keyProblem.get().ifPresent(why -> obstacles.add(Obstacle.ofNode(Obstacle.Kind.KEY, why)));

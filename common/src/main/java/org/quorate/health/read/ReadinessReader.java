@@ -81,7 +81,7 @@ final class ReadinessReader {
     }
 
     private static boolean isClean(MemberProbes one) {
-        return one.obstacles().isEmpty() && one.readiness().equals(
+        return one.obstacles().isEmpty() && one.platform().isEmpty() && one.readiness().equals(
                 new NodeReadiness(one.node(), "", one.readiness().release(), "", null, null, null, null, null));
     }
 

@@ -39,6 +39,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.DaemonAnswers;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
+import org.quorate.system.WaitNote;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -116,7 +117,7 @@ public final class StatusReader implements Closeable {
         }
         if (nodes.isEmpty()) {
             return ClusterStatus.stopped(parsed.join().map(file -> List.copyOf(file.nodeNames())).orElse(List.of()),
-                    new RefusalNote(paths).read());
+                    new WaitNote(paths).read().or(new RefusalNote(paths)::read));
         }
         var resources = resources();
         var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanagerInternal

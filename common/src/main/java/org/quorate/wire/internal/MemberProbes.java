@@ -9,20 +9,22 @@ import org.quorate.api.ccs.NodeReadiness;
  *
  * @param fenceTestedMillis wall-clock time of the oldest of its latest tests of fence devices; 0 if one is untested
  * @param untestable        the fence devices that those tests had to leave out, by name, each with the reason
+ * @param platform          the settings of its operating system that will break it, each with the remedy
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
-        Map<String, String> untestable) {
+        Map<String, String> untestable, List<String> platform) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
     public MemberProbes {
         obstacles = List.copyOf(obstacles);
         untestable = untestable == null ? Map.of() : untestable;
+        platform = platform == null ? List.of() : platform;
     }
 
     /** A member of which no more is known, because it does not answer. */
     public static MemberProbes only(NodeReadiness readiness) {
-        return new MemberProbes(readiness, List.of(), 0, Map.of());
+        return new MemberProbes(readiness, List.of(), 0, Map.of(), List.of());
     }
 
     /** The member's name. */
@@ -32,6 +34,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
 
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
-        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable);
+        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform);
     }
 }
