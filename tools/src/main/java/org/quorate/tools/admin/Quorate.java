@@ -23,6 +23,8 @@ import org.quorate.tools.admin.node.NodeCommand;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.service.ServiceCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
+import org.quorate.tools.admin.setup.FirewallCommand;
+import org.quorate.tools.admin.setup.PlatformProbe;
 import org.quorate.tools.admin.setup.PortProbe;
 import org.quorate.tools.admin.setup.SetupCommand;
 import org.quorate.tools.admin.status.StatusCommand;
@@ -71,8 +73,8 @@ public final class Quorate {
                 NodeCommand.class, FenceCommand.class, ConfigCommand.class,
                 HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
-                SetupCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
-                Completion.NextNames.class, PortProbe.class, FenceProbe.class, LogProbe.class);
+                SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
+                Completion.NextNames.class, PortProbe.class, FenceProbe.class, PlatformProbe.class, LogProbe.class);
         var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
         var line = new CommandLine(new Quorate());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);

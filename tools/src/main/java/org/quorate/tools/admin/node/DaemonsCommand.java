@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -83,7 +84,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             return new PlannedChange(effect, true, status.servicesKnown() || targets.includeSelf(), progress -> {
                 steps.beginChanging();
                 new NodeDaemons(steps).start(idle, nodes.reached(), false);
-                missed.keySet().forEach(node -> progress.println("Warning: " + node + " was not started."));
+                requireAllReached(missed, "started on", idle);
             });
         }
     }
@@ -106,7 +107,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 }
             }
             if (nodes.reached().isEmpty()) {
-                return PlannedChange.none("None of these nodes is a member.");
+                throw new IOException("nothing was stopped. " + String.join(". ", nodes.unreached().values()));
             }
             var effect = Effect.NONE.noting("The cluster software stops on " + String.join(", ", nodes.reached())
                     + ", until 'quorate start' or the next boot.");
@@ -138,6 +139,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                             throw new IOException("the cluster software has stopped, but " + trouble.get()
                                     + "; to undo the change, run: quorate start " + String.join(" ", nodes.reached()));
                         }
+                        requireAllReached(nodes.unreached(), "stopped on", nodes.reached());
                     });
         }
 
@@ -171,6 +173,14 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             throw new WrongInput("give either --all or nodes");
         }
         return options.run(paths -> plan(paths, targets(paths), options));
+    }
+
+    private static void requireAllReached(Map<String, String> unreached, String done, List<String> reached)
+            throws IOException {
+        if (!unreached.isEmpty()) {
+            throw new IOException("the cluster software has " + done + " " + String.join(", ", reached) + " only. "
+                    + String.join(". ", unreached.values()));
+        }
     }
 
     private static ClusterStatus statusOf(Paths paths) {

@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,8 @@ import org.quorate.system.ChildProcess;
 
 /** A root shell on a node. Credentials belong on its standard input, because every user can read a command line. */
 public record NodeShell(String name) {
-    private static final String ENVIRONMENT = "export LC_ALL=C.UTF-8 PATH=/usr/sbin:/sbin:$PATH\n";
+    static final String ENVIRONMENT = "export LC_ALL=C.UTF-8 PATH=/usr/sbin:/sbin:$PATH; umask 022\n";
+
     private static final int NO_ANSWER = 124;
 
     /** The exit status and output of a script. */
@@ -50,18 +50,15 @@ public record NodeShell(String name) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Starts a script; the caller handles its streams. */
-    public ChildProcess start(String script) throws IOException {
-        return ChildProcess.start(isLocal() ? new ProcessBuilder("sh", "-c", ENVIRONMENT + script)
-                : new ProcessBuilder("ssh", "-T", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10",
-                        "-o", "ServerAliveInterval=10", "-l", "root", "--", name,
-                        "sh -c " + quoted(ENVIRONMENT + script)));
-    }
-
     /** Runs a script to its end, or kills it at the limit. An unreachable node is a failed result. */
     public Result run(String script, String input, Duration limit) {
+        return isThisMachine() ? execute(List.of("sh", "-c", ENVIRONMENT + script), input, limit)
+                : SshLogins.OF_THIS_PROCESS.run(name, ENVIRONMENT + script, input, limit);
+    }
+
+    static Result execute(List<String> command, String input, Duration limit) {
         try {
-            var child = start(script);
+            var child = ChildProcess.start(new ProcessBuilder(command));
             var out = new ByteArrayOutputStream();
             var err = new ByteArrayOutputStream();
             child.copyOutputTo(out);
@@ -82,17 +79,9 @@ public record NodeShell(String name) {
     /** Whether the name leads to this machine. */
     public boolean isThisMachine() {
         try {
-            return isLocal();
-        } catch (IOException unknown) {
-            return false;
-        }
-    }
-
-    private boolean isLocal() throws IOException {
-        try {
             var address = InetAddress.getByName(name);
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
-        } catch (UnknownHostException unknown) {
+        } catch (IOException unknown) {
             // ssh may still know the name from its own configuration.
             return false;
         }

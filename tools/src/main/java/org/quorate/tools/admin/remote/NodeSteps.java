@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The steps of a task on several nodes. Each is printed before it runs, and the first that fails ends the task. */
 public final class NodeSteps {
@@ -69,7 +70,16 @@ public final class NodeSteps {
 
     /** Runs a script on all of these nodes at the same time. */
     public List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, String script, String input) {
-        return NodeShell.inParallel(nodes, node -> Map.entry(node, new NodeShell(node).run(script, input, limit)));
+        return runOn(nodes, _ -> script, input);
+    }
+
+    /** The same with each node's own script. */
+    public List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, UnaryOperator<String> scripts,
+            String input) {
+        var results = Relay.ofEnvironment().filter(_ -> !nodes.isEmpty())
+                .map(relay -> relay.run(nodes, scripts, input, limit)).orElseGet(() -> NodeShell.inParallel(nodes,
+                        node -> new NodeShell(node).run(scripts.apply(node), input, limit)));
+        return IntStream.range(0, nodes.size()).mapToObj(at -> Map.entry(nodes.get(at), results.get(at))).toList();
     }
 
     /** A line for each node on which a script has failed. */
@@ -81,6 +91,7 @@ public final class NodeSteps {
 
     /** The remedy for a machine that cannot be reached. */
     public static String needsSsh(String host) {
-        return "; 'ssh root@" + host + "' must work without a prompt (see ssh-copy-id)";
+        return Relay.ofEnvironment().isPresent() ? "; Ansible must reach " + host
+                : "; 'ssh " + host + "' must work without a prompt, for root or for a user with sudo";
     }
 }

@@ -62,7 +62,7 @@ public final class ReportCommand implements Callable<Integer> {
             collect(batch, top);
         }
         if (missing.size() == nodes.size()) {
-            throw new IOException("no node answered; run 'quorate report localhost' as root on each node");
+            throw new IOException("no node answered; use sudo, or run 'quorate report localhost' as root on each node");
         }
         if (!missing.isEmpty()) {
             Files.write(top.resolve("missing.txt"), missing);

@@ -32,7 +32,8 @@ record ArbiterFacts(NodeFacts host) {
         var reached = steps.runOn(nodes,
                 REACH_ARBITER.formatted(NodeShell.quoted(arbiter.host()), arbiter.port(), PortProbe.READY), "");
         steps.require(NodeSteps.failures(reached,
-                _ -> "; open its firewall, and check that quorate-arbiter listens there"));
+                _ -> "; open its firewall, as with 'quorate open-firewall --arbiter " + arbiter + "',"
+                        + " and check that quorate-arbiter listens there"));
     }
 
     static String script(String cluster) {

@@ -13,27 +13,34 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.edit.ClusterDefaults;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.edit.NewElement;
+import org.quorate.config.network.AltName;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.tools.admin.remote.NodeShell;
 
-/** The cluster that was asked for. Node ids follow the order of the nodes. */
+/**
+ * The cluster that was asked for.
+ *
+ * @param altNames    each node's name on the second link; empty without one
+ * @param ids         each node's id; if it is empty, the ids follow the order of the nodes
+ * @param twoNodeMode whether two nodes without an arbiter get two-node mode
+ */
 record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter, boolean watchdog,
-        Optional<Duration> token) {
+        Optional<Duration> token, Map<String, String> altNames, Map<String, Integer> ids, boolean twoNodeMode) {
     static final String WATCHDOG = "/dev/watchdog";
-    private static final String DEVICE = "power";
 
     ClusterPlan {
         nodes = List.copyOf(nodes);
         for (String node : nodes) {
-            if (!NodeShell.isHostName(node)) {
-                throw new IllegalArgumentException("'" + node + "' is not a host name");
-            }
+            requireHostName(node);
             if (Collections.frequency(nodes, node) > 1) {
                 throw new IllegalArgumentException(node + " is given twice");
             }
         }
+        altNames.values().forEach(ClusterPlan::requireHostName);
+        requireAllOrNone("--altname", altNames.keySet(), nodes);
+        requireAllOrNone("--node-id", ids.keySet(), nodes);
         if (arbiter.isPresent() && nodes.size() < 2) {
             throw new IllegalArgumentException("a single node needs no arbiter; leave out --arbiter");
         }
@@ -42,9 +49,35 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         }
     }
 
+    /** A cluster with one link. */
+    ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arbiter, boolean watchdog,
+            Optional<Duration> token) {
+        this(name, nodes, arbiter, watchdog, token, Map.of(), Map.of(), true);
+    }
+
+    static void requireHostName(String word) {
+        if (!NodeShell.isHostName(word)) {
+            throw new IllegalArgumentException("'" + word + "' is not a host name"
+                    + (word.contains("@") ? "; choose the user in ~/.ssh/config" : ""));
+        }
+    }
+
+    private static void requireAllOrNone(String option, Set<String> given, List<String> nodes) {
+        if (!given.isEmpty() && !given.equals(Set.copyOf(nodes))) {
+            throw new IllegalArgumentException(option + " is given for " + String.join(", ", given)
+                    + "; give it for exactly " + String.join(", ", nodes));
+        }
+    }
+
+    /** A node's name on each link. */
+    List<String> namesOf(String node) {
+        return altNames.isEmpty() ? List.of(node) : List.of(node, altNames.get(node));
+    }
+
     /** The names that every node must resolve. */
     List<String> hosts() {
-        return Stream.concat(nodes.stream(), arbiter.map(ArbiterAddress::host).stream()).toList();
+        return Stream.concat(nodes.stream().flatMap(node -> namesOf(node).stream()),
+                arbiter.map(ArbiterAddress::host).stream()).toList();
     }
 
     /** Its cluster.conf; an {@link IllegalArgumentException} if that would not be valid. */
@@ -52,7 +85,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         var edit = ClusterEdit.of("<?xml version=\"1.0\"?>\n<cluster name=\"\" config_version=\"1\">\n</cluster>\n"
                 .getBytes(UTF_8)).orElseThrow();
         edit.set(edit.root(), "name", name);
-        var cman = ClusterDefaults.cman(ClusterDefaults.TRANSPORT, nodes.size(), arbiter.isPresent());
+        var cman = ClusterDefaults.cman(ClusterDefaults.TRANSPORT, nodes.size(), arbiter.isPresent() || !twoNodeMode);
         // Without a device, nothing else keeps the nodes that an override has left out from starting the services.
         edit.append(edit.root(), watchdog && fencing.equals(FencePlan.NONE) ? cman.with("wait_for_all", "1") : cman);
         token.ifPresent(timeout ->
@@ -65,9 +98,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         }
         edit.append(edit.root(),
                 new NewElement("clusternodes", List.of(), nodes.stream().map(node -> node(node, fencing)).toList()));
-        var devices = NewElement.of("fencedevices");
-        edit.append(edit.root(), fencing.equals(FencePlan.NONE) ? devices
-                : devices.with(device("fencedevice", fencing.shared()).with("agent", fencing.agent())));
+        edit.append(edit.root(), fencing.definitions());
         edit.append(edit.root(), ClusterDefaults.rm());
         byte[] bytes = edit.bytes();
         for (var problem : ClusterValidation.of(ClusterFile.parse(bytes)).problems()) {
@@ -89,18 +120,19 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
                 .allMatch(node -> existing.node(node.name()).orElseThrow().methods().equals(node.methods()));
     }
 
-    private NewElement node(String node, FencePlan fencing) {
-        var element = NewElement.of("clusternode").with("name", node)
-                .with("nodeid", Integer.toString(nodes.indexOf(node) + 1));
-        return fencing.equals(FencePlan.NONE) ? element : element.with(NewElement.of("fence").with(
-                NewElement.of("method").with("name", DEVICE).with(device("device", fencing.perNode().get(node)))));
+    /** Whether an existing cluster.conf of this cluster has the second link and the ids that were asked for. */
+    boolean namesAlike(ClusterConfig existing) {
+        return existing.nodes().stream().allMatch(node -> ids.getOrDefault(node.name(), node.id()) == node.id()
+                && (altNames.isEmpty()
+                        || node.altName().map(AltName::name).equals(Optional.of(altNames.get(node.name())))));
     }
 
-    private static NewElement device(String tag, Map<String, String> parameters) {
-        var element = NewElement.of(tag).with("name", DEVICE);
-        for (var parameter : parameters.entrySet()) {
-            element = element.with(parameter.getKey(), parameter.getValue());
+    private NewElement node(String node, FencePlan fencing) {
+        var element = NewElement.of("clusternode").with("name", node)
+                .with("nodeid", Integer.toString(ids.getOrDefault(node, nodes.indexOf(node) + 1)));
+        if (!altNames.isEmpty()) {
+            element = element.with(NewElement.of("altname").with("name", altNames.get(node)));
         }
-        return element;
+        return fencing.equals(FencePlan.NONE) ? element : element.with(fencing.fence(node));
     }
 }

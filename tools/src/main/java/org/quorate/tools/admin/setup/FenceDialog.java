@@ -23,7 +23,7 @@ record FenceDialog(Console terminal, AgentCatalogue agents) {
     private FencePlan device(List<String> nodes) throws IOException {
         while (true) {
             String agent = line("Fence agent (such as fence_ipmilan; ? lists all; none for no fencing)");
-            if (agent.equals(FencePlan.NONE.agent())) {
+            if (agent.equals(FencePlan.NO_AGENT)) {
                 return FencePlan.NONE;
             }
             if (!agents.names().contains(agent)) {

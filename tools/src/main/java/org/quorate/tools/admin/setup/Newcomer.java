@@ -22,8 +22,9 @@ public record Newcomer(String node, List<String> members, byte[] configuration, 
         if (facts.file(Preflight.CONFIGURATION).isPresent() && facts.file(Preflight.KEY).isEmpty()) {
             steps.require(List.of(node + ": /etc/cluster/cluster.conf may be another cluster's; remove it"));
         }
+        PlatformProbe.check(List.of(node), preflight.plan(), steps);
         steps.begin("Checking the firewall");
-        steps.require(FirewallCheck.problems(preflight.nodes(), config));
+        steps.require(FirewallCheck.problems(preflight, config, steps));
         var arbiter = QuorumDiskConfig.of(config).flatMap(QuorumDiskConfig::arbiter);
         if (arbiter.isPresent()) {
             ArbiterFacts.requireWay(List.of(node), arbiter.get(), steps);

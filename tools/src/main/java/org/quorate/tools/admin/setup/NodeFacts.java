@@ -12,14 +12,15 @@ import java.util.TreeMap;
  * @param values the {@code KEY=VALUE} lines that {@link #script} printed there
  */
 record NodeFacts(String node, Map<String, String> values) {
-    /** Reports the node, and how it resolves these names. */
+    /** Reports the node, and how it resolves these names. Without IPv4, only -A shows a loopback entry. */
     static String script(List<String> names) {
         return """
                 echo "user=$(id -u)"
                 echo "version=$(ccs_tool -V 2>/dev/null | head -n 1)"
                 echo addresses=$(ip -o address | awk '{ sub("/.*", "", $4); print $4 }')
                 for node in %s; do
-                    echo resolves.$node=$({ getent ahostsv4 $node || getent ahosts $node; } | sed 's/ .*//; q')
+                    echo resolves.$node=$({ getent ahostsv4 $node || getent -A ahostsv4 $node 2>&1 | grep '^127' ||
+                        getent ahosts $node; } | sed 's/ .*//; q')
                 done
                 for file in authkey arbiter.key cluster.conf; do
                     [ ! -e /etc/cluster/$file ] || echo "$file=$(base64 -w 0 /etc/cluster/$file)"

@@ -13,7 +13,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,7 +23,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The node's side of the firewall check. It answers on the cluster's ports and prints {@code ready}. For each node
- * name on standard input, it then prints one line with the ports on which that node's probe does not answer.
+ * name on standard input, it then prints one line with the ports on which that node's probe does not answer. An
+ * empty line ends it.
  */
 @Command(name = "probe-ports", hidden = true)
 public final class PortProbe implements Callable<Integer> {
@@ -34,7 +34,7 @@ public final class PortProbe implements Callable<Integer> {
     private static final int ATTEMPT_MILLIS = 1000;
 
     @Option(names = "--listen", paramLabel = "NODE")
-    private Optional<String> ownName = Optional.empty();
+    private List<String> ownNames = new ArrayList<>();
 
     /** Such as {@code 5405/udp}. */
     @Parameters(paramLabel = "PORT", arity = "1..*")
@@ -44,13 +44,13 @@ public final class PortProbe implements Callable<Integer> {
     public Integer call() throws IOException {
         var listeners = new ArrayList<Closeable>();
         try {
-            if (ownName.isPresent()) {
+            for (String name : ownNames) {
                 for (String port : ports) {
-                    listeners.add(listen(ownName.get(), port));
+                    listeners.add(listen(name, port));
                 }
             }
             System.out.println(READY);
-            new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines()
+            new BufferedReader(new InputStreamReader(System.in, UTF_8)).lines().takeWhile(line -> !line.isEmpty())
                     .forEach(peer -> System.out.println(closedPorts(peer)));
             return 0;
         } finally {

@@ -36,7 +36,7 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         var problems = new ArrayList<String>();
         for (var node : nodes) {
             if (!node.value("user").equals("0")) {
-                problems.add(node + ": not logged in as root; run the setup as root");
+                problems.add(node + ": not logged in as root; run the setup as root or with sudo");
             } else if (!List.of(node.value("version").split(" ")).contains(Version.NUMBER)) {
                 problems.add(node + ": Quorate " + Version.NUMBER + " is not installed; install its packages");
             }
@@ -45,13 +45,14 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     }
 
     List<String> nameProblems() {
-        return nodes.stream().flatMap(node -> nodes.stream().flatMap(peer -> nameProblem(node, peer).stream()
-                .map(problem -> node + ": " + peer + " " + problem + "; correct /etc/hosts or DNS"))).toList();
+        return nodes.stream().flatMap(node -> nodes.stream().flatMap(peer -> plan.namesOf(peer.node()).stream()
+                .flatMap(name -> nameProblem(node, peer, name).stream()
+                        .map(problem -> node + ": " + name + " " + problem + "; correct /etc/hosts or DNS")))).toList();
     }
 
-    private Optional<String> nameProblem(NodeFacts node, NodeFacts peer) {
-        String address = node.resolved(peer.node());
-        String peersOwn = peer.resolved(peer.node());
+    private Optional<String> nameProblem(NodeFacts node, NodeFacts peer, String name) {
+        String address = node.resolved(name);
+        String peersOwn = peer.resolved(name);
         if (address.isEmpty()) {
             return Optional.of("does not resolve");
         } else if (isLoopback(address)) {
@@ -67,7 +68,7 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     }
 
     static boolean isLoopback(String address) {
-        return address.startsWith("127.") || address.equals("::1");
+        return address.startsWith("127.") || address.startsWith("::ffff:127.") || address.equals("::1");
     }
 
     /** All nodes that have a key must have the same. */
@@ -112,6 +113,8 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
         } else if (plan.arbiter().isPresent()
                 && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
             return Optional.of("does not name this arbiter; leave out --arbiter, or use 'quorate config edit'");
+        } else if (!plan.namesAlike(existing)) {
+            return Optional.of("has other altnames or ids; leave out those options, or use 'quorate config edit'");
         } else if (plan.watchdog() && WatchdogConfig.of(existing).isEmpty()) {
             return Optional.of("has no watchdog; leave out --watchdog, or use 'quorate config edit'");
         } else if (plan.token().filter(token -> !token.equals(existing.totem().token())).isPresent()) {

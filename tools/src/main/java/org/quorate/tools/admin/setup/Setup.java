@@ -41,7 +41,7 @@ final class Setup {
         this.out = out;
     }
 
-    void run(Optional<FencePlan> fencing, boolean dryRun) throws IOException, InterruptedException {
+    void run(Optional<FencePlan> fencing, boolean dryRun) throws IOException {
         var preflight = Preflight.inspect(plan, steps);
         steps.begin("Checking existing files");
         steps.require(preflight.fileProblems(fencing));
@@ -53,10 +53,11 @@ final class Setup {
             preflight.watchdogWarnings().forEach(warning -> out.println("  Warning: " + warning));
         }
 
+        PlatformProbe.check(plan.nodes(), plan, steps);
         var existing = preflight.existingFile(Preflight.CONFIGURATION);
         steps.begin("Checking the firewall");
-        steps.require(FirewallCheck.problems(preflight.nodes(),
-                parse(existing.orElseGet(() -> plan.configuration(FencePlan.NONE)))));
+        steps.require(FirewallCheck.problems(preflight,
+                parse(existing.orElseGet(() -> plan.configuration(FencePlan.NONE))), steps));
         byte[] configuration = existing.isPresent() ? existing.get()
                 : newConfiguration(fencing.isPresent() ? fencing.get() : defaultFencing());
 

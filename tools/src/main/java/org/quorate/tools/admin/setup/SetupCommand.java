@@ -1,11 +1,15 @@
 package org.quorate.tools.admin.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.quorate.cli.PasswordFile;
 import org.quorate.config.network.ArbiterAddress;
@@ -19,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate setup}. */
 @Command(name = "setup", sortOptions = false, description = "Check the nodes, then configure and start a cluster.",
-        footer = "%nNeeds root's ssh key on the other machines. Safe to run again.")
+        footer = "%nNeeds ssh to the other machines, as root or with sudo. Safe to run again.")
 public final class SetupCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -30,17 +34,33 @@ public final class SetupCommand implements Callable<Integer> {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "NODE", description = "The nodes' host names.")
     private List<String> nodes;
 
-    @Option(names = {"-a", "--fence-agent"}, paramLabel = "AGENT",
+    @Option(names = {"-a", "--fence-agent"}, paramLabel = "[DEVICE=]AGENT",
             description = "Such as fence_ipmilan, or none. Default: ask, unless there is a watchdog.")
-    private Optional<String> agent = Optional.empty();
+    private List<String> agents = new ArrayList<>();
 
-    @Option(names = {"-o", "--fence-option"}, paramLabel = "[NODE:]KEY=VALUE",
+    @Option(names = {"-o", "--fence-option"}, paramLabel = "[DEVICE/][NODE:]KEY=VALUE",
             description = "A parameter of the agent, for one node or for all.")
     private List<String> options = new ArrayList<>();
 
     @Option(names = {"-p", "--fence-password-file"}, paramLabel = "FILE",
             description = "Read the parameter password from this file's first line.")
     private Optional<Path> passwordFile = Optional.empty();
+
+    @Option(names = "--fence-option-file", paramLabel = "FILE", description = "Read one such parameter from each line.")
+    private Optional<Path> optionFile = Optional.empty();
+
+    @Option(names = "--fence-method", paramLabel = "DEVICE[,DEVICE]",
+            description = "With several devices: those that fence together. Repeat it for each alternative.")
+    private List<String> methods = new ArrayList<>();
+
+    @Option(names = "--altname", paramLabel = "NODE=NAME", description = "A node's name on the second link.")
+    private Map<String, String> altNames = new TreeMap<>();
+
+    @Option(names = "--node-id", paramLabel = "NODE=ID", description = "Default: the node's position.")
+    private Map<String, Integer> ids = new TreeMap<>();
+
+    @Option(names = "--no-two-node", description = "Let two nodes without an arbiter need both for quorum.")
+    private boolean noTwoNode;
 
     @Option(names = "--arbiter", paramLabel = "HOST[:PORT]",
             description = "Get a further vote from this machine outside the cluster.")
@@ -60,8 +80,11 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = {"-n", "--dry-run"}, description = "Only check, and list the changes.")
     private boolean dryRun;
 
+    @Option(names = "--print", description = "Only print the cluster.conf; needs no node.")
+    private boolean print;
+
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         if (timeoutSeconds < 1) {
             throw new ParameterException(spec.commandLine(), "--timeout must be at least 1 second");
         }
@@ -69,9 +92,14 @@ public final class SetupCommand implements Callable<Integer> {
         Optional<FencePlan> fencing;
         try {
             plan = new ClusterPlan(name, nodes, arbiter.map(SetupCommand::address), watchdog,
-                    tokenMillis.map(Duration::ofMillis));
+                    tokenMillis.map(Duration::ofMillis), altNames, ids, !noTwoNode);
             fencing = fencing();
-            plan.configuration(fencing.orElse(FencePlan.NONE));
+            if (print) {
+                spec.commandLine().getOut()
+                        .append(new String(plan.configuration(fencing.orElse(FencePlan.NONE)), UTF_8)).flush();
+                return 0;
+            }
+            plan.configuration(fencing.orElse(FencePlan.NONE).requireDistinctTargets());
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
@@ -79,7 +107,7 @@ public final class SetupCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static ArbiterAddress address(String text) {
+    static ArbiterAddress address(String text) {
         return ArbiterAddress.parse(text).orElseThrow(() -> new IllegalArgumentException("--arbiter '" + text
                 + "' is not HOST or HOST:PORT"));
     }
@@ -92,9 +120,18 @@ public final class SetupCommand implements Callable<Integer> {
                 throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
             }
         }
-        if (agent.isEmpty() && !options.isEmpty()) {
+        optionFile.map(SetupCommand::lines).ifPresent(options::addAll);
+        if (agents.isEmpty() && !(options.isEmpty() && methods.isEmpty())) {
             throw new IllegalArgumentException("fence options need --fence-agent");
         }
-        return agent.map(program -> FencePlan.parse(program, options, nodes));
+        return agents.isEmpty() ? Optional.empty() : Optional.of(FencePlan.parse(agents, options, methods, nodes));
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return PasswordFile.lines(file).stream().filter(line -> !line.isBlank()).map(String::stripLeading).toList();
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
+        }
     }
 }

@@ -1,0 +1,89 @@
+# shellcheck shell=sh
+# Opens this machine's firewall, now and at boot, and says in one line what it did. Each argument is a port such as
+# 5405/udp, or a protocol such as igmp.
+set -eu
+
+# Every active zone, because the cluster's links may be in any. A reload would drop other rules that are not saved.
+open_firewalld() {
+    zones=$({ firewall-cmd --get-default-zone; firewall-cmd --get-active-zones; } | grep -o '^[^ ]*' | sort -u)
+    ports=$(printf -- '--add-port=%s\n' "$@" | grep /)
+    protocols=$(printf -- '--add-protocol=%s\n' "$@" | grep -v / || :)
+    for zone in $zones; do
+        for options in "$ports" ${protocols:+"$protocols"}; do
+            firewall-cmd --permanent --zone="$zone" $options > /dev/null
+            firewall-cmd --zone="$zone" $options > /dev/null
+        done
+    done
+    echo "opened in firewalld's zones $(echo "$zones" | paste -s -d ' ')"
+}
+
+open_ufw() {
+    for port; do
+        case $port in */*) ufw allow "$port" > /dev/null ;; esac
+    done
+    echo 'opened in ufw'
+}
+
+# input_chains: prints FAMILY TABLE CHAIN for each chain that filters what arrives.
+input_chains() {
+    nft list chains 2> /dev/null | awk '$1 == "table" { table = $2 " " $3 } $1 == "chain" { chain = $2 }
+        /type filter hook input/ && table ~ /^i/ { print table, chain }'
+}
+
+# An accept in one chain does not override a drop in another, so each gets the rules. Only chains of the saved rule
+# set count: a rule for another program's chain would make the whole file fail at boot.
+open_nftables() {
+    saved=/etc/sysconfig/nftables.conf
+    [ -e $saved ] || saved=/etc/nftables.conf
+    opened=no
+    while [ -r $saved ] && read -r chain; do
+        nft_rules "$chain" "$@" | { echo 'flush ruleset'; awk 1 $saved -; } 2> /dev/null |
+            nft -c -f - 2> /dev/null || continue
+        opened=yes
+        nft_rules "$chain" "$@" | while read -r rule; do add_nft_rule "$chain" "$rule"; done
+    done <<END
+$(input_chains)
+END
+    [ $opened = yes ] || { echo "its rules do not come from $saved; open $* by hand" >&2; exit 1; }
+    echo "opened in nftables and in $saved"
+}
+
+# nft_rules CHAIN WHAT...
+nft_rules() (
+    chain=$1
+    shift
+    for what; do
+        case $what in */*) match="${what#*/} dport ${what%/*}" ;; *) match="meta l4proto $what" ;; esac
+        echo "insert rule $chain $match accept comment \"quorate $what\""
+    done
+)
+
+# saved_rules CHAIN: those that this script has appended, and those in the chain's own block.
+saved_rules() {
+    awk -v wanted="$1" '$1 == "table" { table = $2 " " $3 } $1 == "chain" { chain = $2 }
+        $1 !~ /^#/ && ($2 == "rule" ? $3 " " $4 " " $5 : table " " chain) == wanted' $saved
+}
+
+# add_nft_rule CHAIN RULE: a rule with our comment stays as it is, since the administrator may have narrowed it.
+add_nft_rule() {
+    mark=${2##* comment }
+    nft "list chain $1" | grep -qF "$mark" || nft "$2"
+    ! saved_rules "$1" | grep -qF "$mark" || return 0
+    file=$(readlink -f $saved)
+    cp -a "$file" "$file.quorate"
+    { awk 1 "$file"; echo "$2"; } > "$file.quorate"
+    sync "$file.quorate"
+    mv "$file.quorate" "$file"
+    sync "${file%/*}"
+}
+
+[ "$(id -u)" = 0 ] || { echo 'only root may change the firewall; run the command with sudo' >&2; exit 1; }
+if firewall-cmd --state > /dev/null 2>&1; then
+    open_firewalld "$@"
+elif ufw status 2> /dev/null | grep -qx 'Status: active'; then
+    open_ufw "$@"
+elif [ -n "$(input_chains)" ]; then
+    open_nftables "$@"
+else
+    echo 'none of firewalld, ufw and nftables filters its input'
+fi
