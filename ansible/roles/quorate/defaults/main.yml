@@ -7,6 +7,10 @@ quorate_repository_url: ""
 quorate_repository_key: ""
 quorate_config_template: default.conf.j2
 quorate_fence_password: ""
+quorate_fence_devices: {}
+quorate_fence_methods: []
+quorate_watchdog: false
+quorate_open_firewall: false
 quorate_two_node: false
 quorate_services: ""
 quorate_setup_options: []

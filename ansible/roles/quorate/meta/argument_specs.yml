@@ -10,7 +10,20 @@ argument_specs:
         description: The packages' version and release, such as 0.5.0-1. Changing it upgrades the cluster.
         required: true
       quorate_group:
-        description: The inventory group of all nodes. Their inventory names are their names in the cluster.
+        description: The inventory group of all nodes.
+      quorate_node_name:
+        description: Each host's name in the cluster. By default it is the inventory name.
+      quorate_altname:
+        description: Each node's name on the second link.
+      quorate_arbiter:
+        description: Whether this host of the group is the arbiter instead of a node.
+        type: bool
+      quorate_watchdog:
+        description: Whether each node fences itself by its watchdog.
+        type: bool
+      quorate_open_firewall:
+        description: Whether the cluster's ports are opened on the machines that the role sets up.
+        type: bool
       quorate_packages:
         description: The packages to install. Other packages of Quorate are upgraded where they are installed.
         type: list
@@ -35,13 +48,23 @@ argument_specs:
       quorate_fence_password:
         description: For the default template, the fence device's password.
         no_log: true
+      quorate_fence_devices:
+        description: Several fence devices by name, each with its agent and its parameters for all nodes.
+        type: dict
+        no_log: true
+      quorate_fence_targets:
+        description: For each of those devices, the fence parameters that select each node.
+        type: dict
+      quorate_fence_methods:
+        description: The alternatives in order. Each is the name of a device, or a list of those that fence together.
+        type: list
       quorate_two_node:
         description: For the default template, whether the cluster is in two-node mode.
         type: bool
       quorate_services:
         description: For the default template, the XML inside the element rm.
       quorate_setup_options:
-        description: Further arguments of quorate setup, such as --arbiter.
+        description: Further arguments of quorate setup, such as --token.
         type: list
         elements: str
       quorate_force_config:

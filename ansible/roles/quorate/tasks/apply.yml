@@ -1,4 +1,8 @@
 ---
+- name: Generate cluster.conf
+  ansible.builtin.include_tasks: generate.yml
+  when: _quorate_generated and _quorate_plan.has_commands
+
 - name: Check the services
   ansible.builtin.import_tasks: keep-services.yml
   when: _quorate_plan.has_commands

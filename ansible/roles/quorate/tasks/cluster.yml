@@ -25,13 +25,17 @@
     - name: Apply cluster.conf
       ansible.builtin.import_tasks: apply.yml
 
+    - name: Open the firewall of the new nodes
+      ansible.builtin.import_tasks: firewall.yml
+      when: _quorate_running | length > 0 and _quorate_new | length > 0
+
     - name: Add the new nodes
-      ansible.builtin.command:
-        argv: [quorate, node, add, "{{ _quorate_node }}"]
+      ansible.builtin.include_tasks: relay.yml
+      vars:
+        _quorate_arguments: [node, add, "{{ _quorate_name_of[_quorate_node] }}"]
       loop: "{{ _quorate_new if _quorate_running and not _quorate_checking else [] }}"
       loop_control:
         loop_var: _quorate_node
-      changed_when: true
 
     # Only once, since devices lock an account after some wrong passwords. The next check reports the result.
     - name: Test the fence devices

@@ -5,7 +5,7 @@
   when:
     - quorate_services | default('', true) | trim | length == 0
     - hostvars[inventory_hostname].quorate_services | default(none) != ''
-    - lookup('ansible.builtin.template', quorate_config_template, template_vars={'quorate_services':'<service/>'})
+    - lookup('ansible.builtin.template', _quorate_template, template_vars={'quorate_services':'<service/>'})
       != _quorate_config
   block:
     - name: Read the active cluster.conf

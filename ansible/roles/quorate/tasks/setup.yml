@@ -12,11 +12,13 @@
       no_log: true
       diff: false
 
+    - name: Open the firewall
+      ansible.builtin.import_tasks: firewall.yml
+
     - name: Run quorate setup
-      ansible.builtin.command:
-        argv: >-
-          {{ ['quorate', 'setup'] + quorate_setup_options + ['--', quorate_cluster_name] + groups[quorate_group] }}
-      changed_when: true
+      ansible.builtin.include_tasks: relay.yml
+      vars:
+        _quorate_arguments: "{{ ['setup'] + _quorate_setup }}"
   always:
     # setup writes the key only after all of its checks. The next run must be free to write a corrected file.
     - name: Take cluster.conf back if setup has refused the nodes

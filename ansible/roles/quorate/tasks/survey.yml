@@ -14,13 +14,20 @@
       otherwise: Set either quorate_package_dir or quorate_repository_url.
     - holds: "{{ quorate_repository_url | length == 0 or 'BEGIN PGP PUBLIC KEY' in quorate_repository_key }}"
       otherwise: quorate_repository_key must be the text of the repository's armored public key.
+    - holds: "{{ not _quorate_generated or _quorate_devices | length > 0 or '--watchdog' in _quorate_setup }}"
+      otherwise: Set quorate_fence_device, quorate_fence_devices or quorate_watchdog; check their spelling.
+    - holds: "{{ quorate_version is version(_quorate_generating, '>=')
+        or not (quorate_fence_devices or quorate_open_firewall | bool or _quorate_link_options) }}"
+      otherwise: quorate_fence_devices, quorate_altname and quorate_open_firewall need {{ _quorate_generating }}.
   loop_control:
     label: variables
 
 # The tasks that use the result hide their errors along with its passwords. This one shows only errors.
 - name: Check that the template can be rendered
   ansible.builtin.assert:
-    that: _quorate_config | length > 0
+    that: >-
+      (query('ansible.builtin.template', 'print-options.j2', 'fence-options.j2') if _quorate_generated
+       else _quorate_config) | length > 0
     fail_msg: "{{ quorate_config_template }} is empty."
     quiet: true
 
@@ -39,12 +46,12 @@
 
 - name: Note the state
   ansible.builtin.set_fact:
-    _quorate_hosts: "{{ ansible_play_batch }}"
+    _quorate_hosts: "{{ ansible_play_batch | reject('in', _quorate_arbiters) | list }}"
     _quorate_state: "{{ _quorate_read.stdout | from_json | combine({'name': inventory_hostname}) }}"
 
 - name: Check that the run has a running node, or all nodes
   ansible.builtin.assert:
-    that: _quorate_running | length > 0 or groups[quorate_group] is subset(_quorate_hosts)
+    that: _quorate_running | length > 0 or groups[quorate_group] is subset(ansible_play_batch)
     fail_msg: >-
       The cluster runs on no node of this run, and can be started only on all nodes together. Include a node on which it
       runs, or all of the group {{ quorate_group }}; see --limit and serial.
@@ -56,8 +63,11 @@
     _quorate_current: >-
       {{ _quorate_state.versions | dict2items | selectattr('value', 'eq', quorate_version) | map(attribute='key')
          | list }}
+    _quorate_needed: >-
+      {{ ['quorate-arbiter'] + quorate_packages | intersect(['quorate-runtime'])
+         if inventory_hostname in _quorate_arbiters else quorate_packages }}
     _quorate_missing: >-
-      {{ quorate_packages | union(_quorate_state.versions | list) | difference(_quorate_current) | sort }}
+      {{ _quorate_needed | union(_quorate_state.versions | list) | difference(_quorate_current) | sort }}
     _quorate_names: >-
       {{ [quorate_package_dir ~ '/'] | product(_quorate_missing, _quorate_format.file_endings) | map('join') | list }}
   ansible.builtin.set_fact:
@@ -71,7 +81,8 @@
       restart: "{{ _quorate_state.member and ('quorate' in _quorate_missing or _quorate_state.stale) }}"
       # Check mode installs nothing, so it has only the commands of the installed release.
       has_commands: >-
-        {{ not _quorate_checking or _quorate_state.versions.quorate | default('0') is version(_quorate_oldest, '>=') }}
+        {{ not _quorate_checking or _quorate_state.versions.quorate | default('0')
+           is version(_quorate_generating if _quorate_generated else _quorate_oldest, '>=') }}
 
 - name: Check that the package files exist
   ansible.builtin.assert:
@@ -86,7 +97,7 @@
   vars:
     _quorate_steps: >-
       {{ (['install ' ~ _quorate_plan.packages | join(', ') ~ ' ' ~ quorate_version] if _quorate_plan.packages else [])
-         + (['start the cluster software'] if not _quorate_state.running else [])
+         + (['start the cluster software'] if inventory_hostname in _quorate_idle else [])
          + (['move the services away, and restart the daemons'] if _quorate_plan.restart else []) }}
   ansible.builtin.debug:
     msg: "{{ _quorate_steps }}"

@@ -10,7 +10,9 @@
 # They come last, so that their services move to nodes that are upgraded already.
 - name: Upgrade one node after the other
   vars:
-    _quorate_owners: "{{ _quorate_clustat.stdout | regex_findall(' owner=\"([^\"]*)\"') }}"
+    _quorate_owners: >-
+      {{ _quorate_clustat.stdout | regex_findall(' owner="([^"]*)"') | select('in', _quorate_host_of)
+         | map('extract', _quorate_host_of) | list }}
   ansible.builtin.include_tasks: upgrade-node.yml
   loop: >-
     {{ _quorate_outdated | reject('in', _quorate_owners) | list

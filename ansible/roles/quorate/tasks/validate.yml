@@ -1,4 +1,8 @@
 ---
+- name: Generate cluster.conf
+  ansible.builtin.include_tasks: generate.yml
+  when: _quorate_generated and _quorate_plan.has_commands
+
 - name: Run ccs_config_validate
   ansible.builtin.command:
     cmd: ccs_config_validate -q -f /dev/stdin

@@ -17,7 +17,42 @@ _quorate_coordinator: "{{ (_quorate_running + _quorate_hosts) | first }}"
 _quorate_checking: "{{ _quorate_probe is skipped }}"
 _quorate_dry_run: "{{ ['--dry-run'] if _quorate_checking else [] }}"
 
-_quorate_config: "{{ lookup('ansible.builtin.template', quorate_config_template) }}"
+# The hosts of the group, and their names in the cluster.
+_quorate_arbiters: >-
+  {{ groups[quorate_group] | zip(groups[quorate_group] | map('extract', hostvars)
+     | map(attribute='quorate_arbiter', default='no') | map('bool')) | selectattr('1') | map('first') | list }}
+_quorate_nodes: "{{ groups[quorate_group] | reject('in', _quorate_arbiters) | sort }}"
+_quorate_name_of: >-
+  {%- set names = {} -%}
+  {%- for host in groups[quorate_group] -%}
+  {%- set _ = names.update({host: hostvars[host].quorate_node_name | default(host)}) -%}
+  {%- endfor -%}
+  {{ names }}
+_quorate_host_of: "{{ dict(_quorate_name_of.values() | zip(_quorate_name_of.keys())) }}"
+
+_quorate_arbiter_options: >-
+  {{ ['--arbiter'] | product(_quorate_arbiters | map('extract', _quorate_name_of)) | map('join', '=') | list }}
+_quorate_link_options: >-
+  {%- set options = [] -%}
+  {%- for host in _quorate_nodes if hostvars[host].quorate_altname is defined -%}
+  {%- set _ = options.append('--altname=' ~ _quorate_name_of[host] ~ '=' ~ hostvars[host].quorate_altname) -%}
+  {%- endfor -%}
+  {{ options }}
+_quorate_setup: >-
+  {{ quorate_setup_options + _quorate_arbiter_options + _quorate_link_options
+     + (['--watchdog'] if quorate_watchdog | bool else [])
+     + ['--', quorate_cluster_name] + _quorate_nodes | map('extract', _quorate_name_of) | list }}
+_quorate_devices: >-
+  {{ quorate_fence_devices or ({} if quorate_fence_device is undefined else {'power': quorate_fence_device
+     | combine({'password': quorate_fence_password} if quorate_fence_password else {})}) }}
+_quorate_relay_command: [sh, "{{ _quorate_relay.path }}/relay.sh", "{{ _quorate_relay.path }}"]
+
+# The first release that has "quorate setup --print", "quorate open-firewall" and the relay.
+_quorate_generating: 0.5.0
+_quorate_generated: >-
+  {{ quorate_config_template == 'default.conf.j2' and quorate_version is version(_quorate_generating, '>=') }}
+_quorate_template: "{{ 'generated.conf.j2' if _quorate_generated else quorate_config_template }}"
+_quorate_config: "{{ lookup('ansible.builtin.template', _quorate_template) }}"
 
 # The first release that has "quorate config", "quorate node", "quorate start" and "quorate stop".
 _quorate_oldest: 0.4.0
