@@ -311,6 +311,28 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>prerequisites</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <arguments>
+                <argument>${project.basedir}/.mvn/prerequisites</argument>
+                <argument>build</argument>
+                <argument>${java.home}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- It is not marked thread-safe, and .mvn/jvm.config hides that warning: the parent fills its cache before
              any module runs. .mvn/maven.config turns off resumable downloads, which would share temporary files. -->
         <groupId>org.apache.maven.plugins</groupId>
