@@ -100,7 +100,8 @@ class HealthyNodesTest {
     }
 
     private static CompletableFuture<String> cluster(int node, String action) {
-        return CompletableFuture.supplyAsync(() -> trio.at(node, "/etc/init.d/cluster.sh", action).text(),
+        return CompletableFuture.supplyAsync(
+                () -> trio.blade(node).run(Duration.ofMinutes(3), "/etc/init.d/cluster.sh", action).text(),
                 Thread::startVirtualThread);
     }
 

@@ -134,12 +134,13 @@ class HungCheckTest {
     void aHungManagerIsRestartedThoughNobodyAsksForAnything() throws Exception {
         two.signal("rgmanager", "STOP");
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(one.run("quorate", "status").out())
-                .contains("rgmanager does not answer on 10.77.0.2", "restarted after 30 s of silence"));
-        assertThat(one.run("quorate", "service", "stop", "web", "--dry-run").out())
-                .contains("Note: rgmanager on 10.77.0.2 does not answer");
+        await().atMost(LIMIT).until(() -> one.logs().contains("rgmanager on 10.77.0.2 has not answered for 5 s"));
+        // Side by side, because both must ask before the restart.
+        var preview = one.begin("quorate", "service", "stop", "web", "--dry-run");
+        assertThat(one.run("quorate", "status").out())
+                .contains("rgmanager does not answer on 10.77.0.2", "restarted after 30 s of silence");
+        assertThat(preview.end().out()).contains("Note: rgmanager on 10.77.0.2 does not answer");
         await().atMost(LIMIT.multipliedBy(2)).until(() -> two.logs().contains("service:db still runs here; adopting"));
-        assertThat(one.logs()).contains("rgmanager on 10.77.0.2 has not answered for 5 s");
         assertThat(two.lives("cmand")).isTrue();
     }
 }
