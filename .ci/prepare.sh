@@ -42,7 +42,7 @@ prepare() {
 # bring Pacemaker.
 prepare_nightly() {
     prepare
-    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy \
+    apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy ufw \
         openssh-client gnupg apt-utils python3 createrepo-c rpm dnf debian-archive-keyring \
         libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
         qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross
@@ -55,7 +55,9 @@ prepare_nightly() {
     rm -r "$download"
 }
 
-# The downloads of their root file system overlap with the build. If they fail here, the tests try again and say why.
+# The downloads of their root file systems overlap with the build. If they fail here, the tests try again and say why.
 prepare_debian_machines() {
-    nice sh system-tests/src/test/site/debian-root.sh "$PWD/system-tests/target/debian-root" > /dev/null 2>&1 &
+    for root in debian-root hardened-root; do
+        nice sh "system-tests/src/test/site/$root.sh" "$PWD/system-tests/target/$root" > /dev/null 2>&1 &
+    done
 }

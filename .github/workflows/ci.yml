@@ -36,8 +36,8 @@ jobs:
       matrix:
         tier: [nightly]
         part: [seeds, reseeded, model, table-two, table-disk, table-three, table-arbiter, table-watchdog, tour, verdict,
-               alone, careless, storm, role, packages, postgres, replicated, qdisk, trio, operation, trouble, nodes,
-               agents]
+               alone, careless, storm, role, hardened, packages, postgres, replicated, qdisk, trio, operation, trouble,
+               nodes, bash, agents]
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}

@@ -30,6 +30,7 @@ nav:
       - getting-started.md
       - getting-started.zh-CN.md
       - packages.md
+      - platforms.md
       - Coming from RHCS: differences.md
       - pacemaker.md
   - Concepts:
@@ -54,6 +55,7 @@ nav:
   - Recipes:
       - Overview: recipes/README.md
       - recipes/nginx.md
+      - recipes/podman.md
       - recipes/tomcat.md
       - recipes/cloud.md
       - recipes/virtual-machine.md

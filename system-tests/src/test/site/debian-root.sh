@@ -2,6 +2,8 @@
 # Makes a fresh root file system without Java, of this machine's release and from the mirror that its apt uses.
 #
 #   debian-root.sh DIRECTORY [MMDEBSTRAP-OPTION...]        keeps a finished one
+#
+# SUITE names another release, and FENCE_AGENTS other packages of fence agents.
 set -eu
 
 root=$1
@@ -19,8 +21,8 @@ rm -rf --one-file-system "$root.new"
 # The cloud libraries of fence-agents are large and not needed.
 unshare --mount mmdebstrap --variant=apt --dpkgopt=force-unsafe-io \
     --dpkgopt='path-exclude=/usr/lib/python3/dist-packages/botocore/data/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-    --include=iproute2,iputils-arping,mount,procps,psmisc,fence-agents,telnet,systemd,nftables,openssh-server \
-    --include=man-db,rpm "$@" "$VERSION_CODENAME" "$root.new" "$mirror"
+    --include=iproute2,iputils-arping,mount,procps,psmisc,"${FENCE_AGENTS:-fence-agents}",telnet,systemd,nftables \
+    --include=openssh-server,man-db,rpm "$@" "${SUITE:-$VERSION_CODENAME}" "$root.new" "$mirror"
 # Indexing all manual pages at each installation takes longer than the installation.
 rm -f "$root.new/var/lib/man-db/auto-update"
 mv "$root.new" "$root"

@@ -14,6 +14,7 @@ if [ $$ != 1 ]; then
         --include=linux-image-amd64,systemd-sysv,udev,dbus,kmod,libpam-runtime,ipmitool \
         --include=e2fsprogs,lvm2,open-iscsi,sg3-utils,postgresql \
         --include=nfs-kernel-server,drbd-utils,resource-agents,iputils-ping \
+        --include=fapolicyd,selinux-policy-default \
         --dpkgopt='path-exclude=/lib/modules/*/kernel/drivers/gpu/*' \
         --setup-hook='mkdir -p "$1/etc/initramfs-tools/conf.d"' \
         --setup-hook='echo MODULES=list > "$1/etc/initramfs-tools/conf.d/few"' >&2
@@ -47,7 +48,7 @@ inside 'rm -f /etc/hostname /etc/resolv.conf /etc/apt/sources.list /var/lib/dbus
     update-initramfs -u
     sed -i "s/^node.startup = .*/node.startup = automatic/" /etc/iscsi/iscsid.conf
     systemctl enable systemd-networkd systemd-networkd-wait-online nftables initiator-name
-    systemctl disable postgresql
+    systemctl disable postgresql fapolicyd
     systemctl mask apt-daily.timer apt-daily-upgrade.timer man-db.timer e2scrub_reap.service
     systemctl mask logd.service nfs-blkmap.service getty.target systemd-binfmt.service
     echo RICCI_START=no > /etc/default/cluster' >&2

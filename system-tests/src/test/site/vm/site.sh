@@ -1,7 +1,7 @@
 #!/bin/sh
 # Three virtual machines: node1 and node2 with IPMI boards, and node3 as a client or an iSCSI target. Each has a spare
 # disk, and two cables to each of two switches. They share /dev/vdc. Run it in the folder for their state, where "image"
-# leads to what image.sh made.
+# leads to what image.sh made. The files "kernel-options" and "cpus" there are optional.
 #
 #   site.sh serve                   as process 1 of new namespaces: prints "ready", and runs until its input ends
 #
@@ -74,9 +74,10 @@ start_machine() {
     # Emulation is slow at clearing memory, and at code that moves.
     boot="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 tsc=reliable"
     boot="$boot mitigations=off init_on_alloc=0 transparent_hugepage=never norandmaps cryptomgr.notests"
+    [ ! -e kernel-options ] || boot="$boot $(cat kernel-options)"
     # shellcheck disable=SC2086
     qemu-system-x86_64 -daemonize -S -no-shutdown -nodefaults -display none -machine pc -accel tcg -cpu Westmere \
-        -smp 2 -m 2048 -kernel image/kernel -initrd image/initrd \
+        -smp "$(cat cpus 2> /dev/null || echo 2)" -m 2048 -kernel image/kernel -initrd image/initrd \
         -append "$boot systemd.hostname=node$1 systemd.machine_id=$(printf %032d "$1")" \
         -drive "file=node$1.raw,format=raw,if=virtio,cache=unsafe" \
         -drive "file=node$1.spare,format=raw,if=virtio,cache=unsafe" \

@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Platform;
 
 /** The site's client as Ansible's control machine, with the example of docs/ansible.md in a folder. */
 final class ControlMachine {
@@ -52,23 +53,24 @@ final class ControlMachine {
 
     private void configureSsh() throws IOException {
         var first = machines.machine(1);
-        write("key", machines.sh(first, "cat /root/.ssh/id_ed25519"));
-        write("known_hosts", machines.sh(first, "cat /root/.ssh/known_hosts"));
+        boolean plain = machines.platform() == Platform.PLAIN;
+        write("key", machines.sh(first, "cat /etc/ssh/ssh_host_ed25519_key"));
+        write("known_hosts", "* " + machines.sh(first, "cat /etc/ssh/ssh_host_ed25519_key.pub"));
         sh("chmod 600 key");
         var ssh = new StringBuilder("IdentityFile %1$s/key\nUserKnownHostsFile %1$s/known_hosts\n".formatted(folder));
         machines.all().forEach(machine -> ssh.append(
-                "Host node%1$d\nHostName 192.168.100.2%1$d\nHostKeyAlias node%1$d\n".formatted(machine.number())));
-        write("ssh_config", ssh.toString());
+                "Host node%1$d host%1$d\nHostName 192.168.100.2%1$d\n".formatted(machine.number())));
+        write("ssh_config", machines.platform().adapted(ssh.toString()));
         write("ansible.cfg", """
                 [defaults]
-                remote_user = root
+                remote_user = %2$s
                 home = %1$s/home
                 local_tmp = %1$s/home/tmp
                 [ssh_connection]
                 pipelining = true
                 control_path_dir = /run/ansible
                 ssh_common_args = -F %1$s/ssh_config
-                """.formatted(folder));
+                """.formatted(folder, plain ? "root" : "admin"));
     }
 
     void set(String variable, String yaml) {
@@ -117,6 +119,7 @@ final class ControlMachine {
         var secrets = new ArrayList<>(List.of(PASSWORD_MARK));
         secrets.addAll(machines.sh(machines.machine(1), "key=/etc/cluster/authkey; [ ! -e $key ] ||"
                 + " { head -c 18 $key | base64; od -An -N 16 -tx1 $key | tr -d ' '; }").lines().toList());
+        secrets.addAll(machines.sh(machines.machine(1), "cat /etc/cluster/arbiter.key || :").lines().toList());
         return secrets;
     }
 

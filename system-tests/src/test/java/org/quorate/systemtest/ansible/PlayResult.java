@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param log the file that has the output, which is too long for the message of a failure
  */
 record PlayResult(int status, String output, Path log) {
-    private static final Pattern RECAP = Pattern.compile("(?m)^(node\\d) +: ok=\\d+ +changed=(\\d+) ");
+    private static final Pattern RECAP = Pattern.compile("(?m)^(\\w+) +: ok=\\d+ +changed=(\\d+) ");
     private static final int HOST_FAILED = 2;
 
     PlayResult succeeded() {

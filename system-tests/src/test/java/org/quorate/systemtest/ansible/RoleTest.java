@@ -76,7 +76,7 @@ class RoleTest {
         checkModeLeavesBareMachinesAlone();
         refusedSetupLeavesNoConfiguration();
 
-        openFirewall();
+        ansible.set("quorate_open_firewall", "true");
         ansible.play().succeeded();
         assertThat(machines.running()).hasSize(1);
         assertThat(query("/cluster/fencedevices/fencedevice/@password")).isEqualTo(PASSWORD);
@@ -146,8 +146,10 @@ class RoleTest {
 
     @Test
     void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
-        openFirewall();
+        machines.all().subList(0, 2).forEach(machine -> machines.sh(machine, "nft flush ruleset"));
         startTwoNodesOfTheLastRelease();
+        machines.everywhere("rm /root/.ssh/id_ed25519");
+        ansible.set("quorate_open_firewall", "true");
         String threeNodes = ansible.read("inventory.yml");
         ansible.write("inventory.yml", threeNodes.replaceFirst(" +node3: .*\n", ""));
         ansible.set("quorate_two_node", "true");
@@ -227,10 +229,6 @@ class RoleTest {
 
     private void usePassword(String password) {
         ansible.set("vault_ipmi_password", "'" + password.replace("'", "''") + "'");
-    }
-
-    private void openFirewall() throws IOException {
-        new Reader(machines, 3).follow(Page.of("getting-started.md").section("2. Open the firewall"));
     }
 
     private String assertWell() {

@@ -34,13 +34,20 @@ public final class Machines implements AutoCloseable {
     /** The unit that is the service; empty without systemd. */
     private final Optional<String> unit;
     private final OwnerWatch watch;
+    private final Platform platform;
 
     private Machines(Site site, Optional<String> unit) {
+        this(site, unit, Platform.PLAIN);
+    }
+
+    private Machines(Site site, Optional<String> unit, Platform platform) {
+        this.platform = platform;
         this.site = site;
         this.unit = unit;
         var watched = site.blades().stream().collect(Collectors.toMap(machine -> machine, _ -> new ProcessNames()));
         watch = new OwnerWatch(() -> running(watched::get));
         try {
+            platform.connect(site);
             site.blades().forEach(Blade::powerOn);
         } catch (RuntimeException failed) {
             close();
@@ -97,6 +104,41 @@ public final class Machines implements AutoCloseable {
         DebianRoot.addTo(site);
         return new Machines(Sites.build(new Site.Plan(Build.HOME, Files.createDirectories(folder.resolve("none")),
                 site, count, folder.resolve("claim"), false)), WEB);
+    }
+
+    /**
+     * Boots bare machines of {@link Platform#HARDENED}, with the packages in {@code /usr/src/quorate}. Further files
+     * for them may be in {@code disks/disk} of the folder.
+     */
+    public static Machines bootHardened(Path folder, int count, String unit, boolean servers) throws Exception {
+        Path disks = Platform.HARDENED.writeDisk(folder.resolve("disks/disk")).getParent();
+        DebianRoot.addHardenedTo(disks, servers);
+        ControlGroups.require();
+        var machines = new Machines(Sites.build(new Site.Plan(Build.HOME,
+                Files.createDirectories(folder.resolve("none")), disks, count, folder.resolve("claim"), false)),
+                Optional.of(unit), Platform.HARDENED);
+        try {
+            for (Blade machine : machines.all()) {
+                machines.await("it has booted", () -> machine.run("systemctl", "is-system-running").success());
+                machines.sh(machine, "nm-online -s && rm -r /etc/cluster /usr/lib/quorate /etc/apt/sources.list && "
+                        + Packages.NO_CACHES);
+                machines.deliver(Packages.BUILT, machine);
+                machines.install(Packages.jdkArchives(), machine, "/usr/src/jdk-archives");
+            }
+            return machines;
+        } catch (IOException | RuntimeException failed) {
+            machines.close();
+            throw failed;
+        }
+    }
+
+    public Platform platform() {
+        return platform;
+    }
+
+    /** Runs a line of a page as the administrator; it must succeed. Its errors are part of its output. */
+    public String type(Blade machine, String line) {
+        return sh(machine, platform.asAdministrator("exec 2>&1; " + platform.adapted(line)));
     }
 
     /** Puts the packages of a folder into the machine's {@code /usr/src/quorate}, in place of earlier ones. */

@@ -29,7 +29,7 @@ public record Reader(Machines machines, int nodes) {
                 });
                 case "arbiter" -> run(machines.all().getLast(), command);
                 case "client" -> check(command, line -> machines.site().client()
-                        .run(LIMIT, "env", "-i", "sh", "-c", line).text());
+                        .run(LIMIT, "env", "-i", "sh", "-c", machines.platform().adapted(line)).text());
                 default -> run(machines.machine(command.node()), command);
             }
         }
@@ -46,13 +46,15 @@ public record Reader(Machines machines, int nodes) {
             machine.run("sh", "-c", command.line());
             machines.await("it is off", () -> !machine.isOn());
         } else {
-            check(command, line -> machines.sh(machine, line));
+            check(command, line -> machines.type(machine, line));
         }
     }
 
     /** A reader repeats a status or curl until the cluster has caught up. All others must work the first time. */
-    private static void check(Page.Command command, UnaryOperator<String> shell) {
-        Runnable once = () -> command.assertShownIn(shell.apply("exec 2>&1; " + command.line()));
+    private void check(Page.Command command, UnaryOperator<String> shell) {
+        var shown = new Page.Command(command.heading(), command.where(), command.line(),
+                command.printed().stream().map(machines.platform()::adapted).toList());
+        Runnable once = () -> shown.assertShownIn(shell.apply("exec 2>&1; " + command.line()));
         if (command.line().matches("(?s)(clustat|curl|quorate status)\\b.*")) {
             Polling.await(command.toString(), LIMIT, Duration.ofMillis(500)).pollDelay(Duration.ZERO)
                     .ignoreException(IllegalStateException.class).untilAsserted(once::run);

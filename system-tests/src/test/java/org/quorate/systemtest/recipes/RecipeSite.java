@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Platform;
 import org.quorate.systemtest.kit.Reader;
 
 /** The machines of Getting started with Quorate installed, this host's servers, and a disk that they share. */
@@ -24,13 +25,22 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
         Needs.packagedFenceAgent();
         Needs.programs("/usr/sbin/sshd", "nft", "curl");
         var disk = LoopDevice.create(folder.resolve("lun"));
-        Path files = Files.createDirectories(folder.resolve("disks/disk"));
-        copy("guides", files);
+        Path files = Platform.PLAIN.writeDisk(folder.resolve("disks/disk"));
         Files.move(files.resolve("etc/boot"), files.resolve("etc/boot-guides"));
         copy("recipes", files);
         Files.writeString(files.resolve("etc/shared-disk"), disk.path().toString());
         var plan = new Site.Plan(Build.HOME, Build.TREE, files.getParent(), machines, folder.resolve("claim"), false);
         return new RecipeSite(name, new Reader(Machines.bootWithSystemd(plan, unit), nodes), disk);
+    }
+
+    /** The same on {@link Platform#HARDENED}, with its servers and the packages of Quorate. */
+    static RecipeSite bootHardened(Path folder, String name, int machines, int nodes, String unit) throws Exception {
+        var disk = LoopDevice.create(folder.resolve("lun"));
+        Path files = Files.createDirectories(folder.resolve("disks/disk"));
+        copy("recipes", files);
+        Files.writeString(files.resolve("etc/shared-disk"), disk.path().toString());
+        return new RecipeSite("hardened-" + name,
+                new Reader(Machines.bootHardened(folder, machines, unit, true), nodes), disk);
     }
 
     private static void copy(String site, Path files) {
@@ -46,9 +56,13 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
                 .allMatch(machine -> machine.run("systemctl", "is-system-running").success()));
     }
 
-    /** Follows step 2 of Getting started. */
+    /** Follows step 2 of Getting started, after the installation if the machines are bare. */
     void openFirewall() throws IOException {
         awaitBoot();
+        if (machines().platform() == Platform.HARDENED) {
+            var install = Page.of("getting-started.md").section("1. Install").getFirst();
+            machines().everywhere(machine -> reader.run(machine, install));
+        }
         reader.follow(Page.of("getting-started.md").section("2. Open the firewall"));
     }
 
@@ -66,7 +80,7 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
         var page = Page.of("recipes/" + recipe);
         for (var command : page.commands()) {
             if (command.line().startsWith("quorate config apply")) {
-                addService(page.block("xml"));
+                addService(machines().platform().adapted(page.block("xml")));
             }
             reader.follow(List.of(command));
         }

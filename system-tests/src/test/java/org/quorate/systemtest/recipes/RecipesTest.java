@@ -11,51 +11,13 @@ import org.quorate.systemtest.kit.Needs;
 /** Runs every command of the recipes that need no kernel of their own. The logs are in {@code target/recipes}. */
 @Tag("installed")
 @Tag("nightly")
-class RecipesTest {
+class RecipesTest implements RecipeCases {
     @TempDir
     private Path folder;
 
-    @Test
-    void nginxOnASharedDisk() throws Exception {
-        Needs.programs("nginx", "mkfs.ext4");
-        try (var site = RecipeSite.boot(folder, "nginx", 2, 2, "nginx.service")) {
-            site.createCluster();
-            enableAsDebianDoes(site, "nginx");
-
-            site.follow("nginx.md");
-
-            assertOnlyNode2RunsTheUnit(site);
-        }
-    }
-
-    @Test
-    void tomcatOnTwoBlades() throws Exception {
-        Needs.programs("/usr/share/tomcat10/bin/catalina.sh");
-        try (var site = RecipeSite.boot(folder, "tomcat", 2, 2, "tomcat10.service")) {
-            site.openFirewall();
-            enableAsDebianDoes(site, "tomcat10");
-
-            site.follow("tomcat.md");
-
-            assertOnlyNode2RunsTheUnit(site);
-        }
-    }
-
-    @Test
-    void twoCloudMachinesWithAnArbiter() throws Exception {
-        Needs.programs("nginx", "/usr/lib/postgresql/15/bin/postgres");
-        try (var site = RecipeSite.boot(folder, "cloud", 3, 2, "nginx.service")) {
-            site.openFirewall();
-            // The real agent must never run: it would call the cloud. A security group replaces the firewall.
-            site.machines().everywhere("grep -q '^# Stands in' /usr/sbin/fence_aliyun"
-                    + " && nft flush ruleset && : > /etc/nftables.conf");
-            enableAsDebianDoes(site, "nginx");
-
-            site.follow("cloud.md");
-
-            assertOnlyNode2RunsTheUnit(site);
-            assertThat(site.machines().switched()).containsExactly("blade 1 off", "blade 1 on");
-        }
+    @Override
+    public RecipeSite boot(String name, int machines, String unit) throws Exception {
+        return RecipeSite.boot(folder, name, machines, 2, unit);
     }
 
     @Test
@@ -74,14 +36,5 @@ class RecipesTest {
                     .as("it arrived running, left running, and booted after the power cut")
                     .containsSubsequence("-incoming", "reason=migrated", "starting up");
         }
-    }
-
-    private static void enableAsDebianDoes(RecipeSite site, String unit) {
-        site.machines().everywhere("systemctl enable " + unit);
-    }
-
-    private static void assertOnlyNode2RunsTheUnit(RecipeSite site) {
-        assertThat(site.machines().running()).containsExactly(site.machines().machine(2));
-        assertThat(site.machines().twice()).isEmpty();
     }
 }
