@@ -39,6 +39,8 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
         Path files = Files.createDirectories(folder.resolve("disks/disk"));
         copy("recipes", files);
         Files.writeString(files.resolve("etc/shared-disk"), disk.path().toString());
+        Path agent = files.resolve("usr/sbin/fence_aliyun");
+        Files.writeString(agent, Platform.HARDENED.adapted(Files.readString(agent)));
         return new RecipeSite("hardened-" + name,
                 new Reader(Machines.bootHardened(folder, machines, unit, true), nodes), disk);
     }
