@@ -311,6 +311,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- .mvn/jvm.config hides the stack trace that would bury the script's message. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <inherited>false</inherited>
