@@ -21,7 +21,16 @@ public record PlatformFaults(Paths paths) {
 
     /** One line for each fault, on a node that must resolve these host names. */
     public List<String> all(List<String> names) {
-        return Stream.concat(rewrittenHosts(names).stream(), untrustedPrograms().stream()).toList();
+        return Stream.of(rewrittenHosts(names), untrustedPrograms(), forbiddenCompiler()).flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Debian's policy has this switch, and leaves it off. Its file has the current value and then the pending one. */
+    private Optional<String> forbiddenCompiler() {
+        return text("sys/fs/selinux/enforce").startsWith("1")
+                && text("sys/fs/selinux/booleans/allow_execmem").startsWith("0")
+                ? Optional.of("SELinux lets no daemon run Java; run 'setsebool -P allow_execmem on'")
+                : Optional.empty();
     }
 
     private Optional<String> rewrittenHosts(List<String> names) {

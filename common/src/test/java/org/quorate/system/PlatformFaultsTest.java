@@ -38,6 +38,16 @@ class PlatformFaultsTest {
                         assertThat(fault).contains("and " + harmed + " would", "cp /etc/hosts /" + TEMPLATE));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 0 0, 1", "1, 1 1, 0", "0, 0 0, 0"})
+    void namesTheSwitchThatJavaNeedsUnderSelinux(String enforcing, String allowed, int faults) throws IOException {
+        write("sys/fs/selinux/enforce", enforcing);
+        write("sys/fs/selinux/booleans/allow_execmem", allowed);
+
+        assertThat(new PlatformFaults(new Paths(root)).all(List.of())).hasSize(faults)
+                .allMatch(fault -> fault.contains("setsebool"));
+    }
+
     private void write(String file, String lines) throws IOException {
         Files.createDirectories(root.resolve(file).getParent());
         Files.writeString(root.resolve(file), lines.replace(';', '\n'));

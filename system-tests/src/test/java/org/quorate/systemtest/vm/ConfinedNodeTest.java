@@ -64,10 +64,10 @@ class ConfinedNodeTest {
     @Test
     void selinuxLetsTheDatabaseAndNfsStart() throws IOException {
         Files.writeString(folder.resolve("kernel-options"), "security=selinux enforcing=0");
-        // With two, the emulation stalls.
-        Files.writeString(folder.resolve("cpus"), "1");
         onOneMachine("selinux", site -> {
             site.sh(1, "systemctl disable --now nfs-server && mkfs.ext4 -q /dev/vdb && setenforce 1");
+            assertThat(site.sh(1, "cat /sys/fs/selinux/booleans/allow_execmem")).startsWith("0");
+            site.sh(1, "setsebool allow_execmem on");
 
             start(site, DATABASE + NFS);
 
@@ -90,6 +90,8 @@ class ConfinedNodeTest {
     }
 
     private void onOneMachine(String name, Consumer<VirtualSite> test) throws IOException {
+        // With two, the emulation stalls on a busy host.
+        Files.writeString(folder.resolve("cpus"), "1");
         try (var site = VirtualSite.open(folder)) {
             try {
                 site.switchOn(1);
