@@ -20,6 +20,9 @@ lowest() {
     setsid --wait sh -c '{ echo 19 > /proc/self/autogroup; } 2> /dev/null; exec nice -n 19 "$@"' sh "$@"
 }
 
+# with_bash COMMAND...: with bash as /bin/sh, as on RHEL and SLES.
+with_bash() { unshare --mount sh -c 'mount --bind /bin/bash /bin/sh && exec "$@"' sh "$@"; }
+
 compile() { maven test-compile; }
 
 # The phase verify adds the client's Javadoc and the poms for "mvn install".

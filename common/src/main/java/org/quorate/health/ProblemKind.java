@@ -19,8 +19,8 @@ public enum ProblemKind {
             "Nothing is known of {1}, where services may be running. Switch nothing off, but run quorate status there"
                     + " and check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
-            "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that."
-                    + " On a busy machine, run quorate check -t 10."),
+            "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that;"
+                    + " on a busy machine, run quorate check -t 10."),
     FENCING_UNTESTED(Severity.UNKNOWN, "{0} has not tested the fence devices",
             "Remove the cause, then run quorate check --now again."),
     UNPREDICTED(Severity.UNKNOWN, "It is not known whether the cluster would survive a failure",

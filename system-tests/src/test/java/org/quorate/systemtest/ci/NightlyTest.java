@@ -86,8 +86,11 @@ class NightlyTest {
                     add $package/AnyTest $tags
                 done
                 edit dlm/src/test/java/RandomTest.java; echo quorate.first > dlm/src/test/java/RandomTest.java
+                edit rgmanager/src/test/java/agents/ShellTest.java
                 # At the lowest priority, a busy machine would keep this test waiting.
                 echo 'lowest() { "$@"; }' >> .ci/maven.sh
+                # An ordinary user cannot replace the shell.
+                echo 'with_bash() { "$@"; }' >> .ci/maven.sh
                 .ci/nightly --release""").text();
         String seeds = printed.replaceFirst("(?s).*(-Dquorate.first=\\d+) repeats.*", "$1");
 

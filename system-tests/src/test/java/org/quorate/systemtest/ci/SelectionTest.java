@@ -19,8 +19,9 @@ import org.quorate.systemtest.kit.Needs;
 
 /** The tests of this repository, and the parts that the scripts give them. */
 class SelectionTest {
-    /** The one part that repeats tests of other parts. */
     private static final String RESEEDED = "nightly reseeded";
+    /** The parts that repeat tests of other parts. */
+    private static final Set<String> REPEATING = Set.of(RESEEDED, "nightly bash");
 
     private static List<DeclaredCase> cases;
     private static List<Part> parts;
@@ -57,7 +58,7 @@ class SelectionTest {
     @Test
     void everyTestHasExactlyOnePart() {
         assertThat(cases).isNotEmpty().allSatisfy(test ->
-                assertThat(partsOf(test)).filteredOn(part -> !part.equals(RESEEDED)).hasSize(1));
+                assertThat(partsOf(test)).filteredOn(part -> !REPEATING.contains(part)).hasSize(1));
     }
 
     @Test
