@@ -45,10 +45,11 @@ prepare_nightly() {
     apt-get install -yq --no-install-recommends redis-server nginx openssh-server jq pgbackrest haproxy ufw \
         openssh-client gnupg apt-utils python3 createrepo-c rpm dnf debian-archive-keyring \
         libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
-        qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross
-    # Debian has one version of PostgreSQL. Without micromamba, the tests of the newest are skipped, and that fails.
-    if command -v micromamba > /dev/null && [ ! -e /opt/postgresql-newest ]; then
-        micromamba create -y -q -p /opt/postgresql-newest -c conda-forge postgresql
+        qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross patroni python3-etcd etcd-server
+    # Debian has one version of PostgreSQL. Without micromamba, the tests of the others are skipped, and that fails.
+    if command -v micromamba > /dev/null; then
+        [ -e /opt/postgresql-newest ] || micromamba create -y -q -p /opt/postgresql-newest -c conda-forge postgresql
+        [ -e /opt/postgresql-17 ] || micromamba create -y -q -p /opt/postgresql-17 -c conda-forge postgresql=17
     fi
     download=$(mktemp -d)
     (cd "$download" && apt-get download -q resource-agents-paf && dpkg -x ./*.deb /opt/resource-agents-paf)

@@ -61,6 +61,7 @@ nav:
       - recipes/virtual-machine.md
       - postgresql.md
       - recipes/pgbackrest.md
+      - recipes/patroni.md
       - recipes/postgresql-lvm.md
       - recipes/nfs.md
       - recipes/drbd.md

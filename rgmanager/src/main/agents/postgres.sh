@@ -98,6 +98,22 @@ meta_data() {
       <shortdesc lang="en">Port for role checks</shortdesc>
       <content type="number" default="0"/>
     </parameter>
+    <parameter name="stall_timeout">
+      <longdesc lang="en">Seconds for which the disk of the primary may take no writes before a replica takes over; 0
+        for no limit. It should be longer than a snapshot takes.</longdesc>
+      <shortdesc lang="en">Limit for a stalled disk (seconds)</shortdesc>
+      <content type="number" default="120"/>
+    </parameter>
+    <parameter name="settings" reconfig="1">
+      <longdesc lang="en">Lines of postgresql.conf for all nodes, separated by semicolons.</longdesc>
+      <shortdesc lang="en">Settings for all nodes</shortdesc>
+      <content type="string"/>
+    </parameter>
+    <parameter name="hba" reconfig="1">
+      <longdesc lang="en">Lines of pg_hba.conf for all nodes, separated by semicolons.</longdesc>
+      <shortdesc lang="en">Access rules for all nodes</shortdesc>
+      <content type="string"/>
+    </parameter>
   </parameters>
   <actions>
     <action name="start" timeout="180"/>
@@ -105,6 +121,7 @@ meta_data() {
     <action name="promote" timeout="24h"/>
     <action name="demote" timeout="180"/>
     <action name="notify" timeout="30"/>
+    <action name="reconfig" timeout="120"/>
     <action name="status" timeout="120" interval="3"/>
     <action name="monitor" timeout="120" interval="3"/>
     <action name="meta-data" timeout="5"/>
@@ -124,6 +141,7 @@ validate() {
     name=${OCF_RESKEY_name:-} data=${OCF_RESKEY_data:-} owner=${OCF_RESKEY_user:-postgres}
     synchronous=${OCF_RESKEY_synchronous:-on} shutdown_wait=${OCF_RESKEY_shutdown_wait:-30}
     max_lag=${OCF_RESKEY_max_lag:-16} role_port=${OCF_RESKEY_role_port:-0}
+    stall_timeout=${OCF_RESKEY_stall_timeout:-120} settings=${OCF_RESKEY_settings:-} rules=${OCF_RESKEY_hba:-}
     secret=${OCF_RESKEY_secret_file:-/etc/cluster/authkey}
     case $name in
         '' | .* | *[!A-Za-z0-9_.-]*) invalid "name=\"$name\": use letters, digits, _, . and -" || return ;;
@@ -141,6 +159,10 @@ validate() {
         *) invalid "synchronous=\"$synchronous\": use on, strict or off" || return ;;
     esac
     is_count "$shutdown_wait" || invalid "shutdown_wait=\"$shutdown_wait\": give a number of seconds" || return
+    is_count "$stall_timeout" || invalid "stall_timeout=\"$stall_timeout\": give a number of seconds" || return
+    case $settings$rules in
+        *[[:cntrl:]]*) settings=$(one_line "$settings") rules=$(one_line "$rules") ;;
+    esac
     is_count "$max_lag" || invalid "max_lag=\"$max_lag\": give a number of MiB" || return
     { is_count "$role_port" && [ "$role_port" -le 65535 ]; } ||
         invalid "role_port=\"$role_port\": give a port, or 0 for none" || return
@@ -150,8 +172,13 @@ validate() {
     log=${QUORATE_ROOT:-}/var/log/cluster/postgres-$name.log
     attributes="postgres-$name-state master-$name note-$name lag-$name readable-$name findings-$name"
     attributes="$attributes postgres-$name-slots postgres-$name-settings postgres-$name-login"
+    attributes="$attributes postgres-$name-trials postgres-$name-archiver postgres-$name-order"
     # The server's user may be unable to enter the current directory.
     cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"
+}
+
+one_line() {
+    printf %s "$1" | tr '\n\r' '[;*]'
 }
 
 is_count() {
@@ -180,6 +207,28 @@ check_needs() {
     fi
     # A clone brings a file that is in the data directory.
     case ${OCF_RESKEY_config_file:-} in '' | "${data%/}"/*) ;; *) needs_file "$OCF_RESKEY_config_file" ;; esac
+    # A running instance reports on the settings that it has.
+    [ -n "$reported" ] || is_brought "$data" || [ "$(shared)" = "$(cat "$run/shared" 2> /dev/null)" ] || try_draft
+}
+
+shared() {
+    printf '%s\n' "$settings" "$rules"
+}
+
+note_shared() (
+    umask 077 && shared > "$run/shared"
+)
+
+try_draft() {
+    [ $((${#settings} + ${#rules})) -le 16000 ] || lacks "room for over 16000 bytes in settings and hba" || return
+    { work=$(mktemp -d) && chown "$owner" "$work"; } || cannot_tell
+    label postgresql_db_t "$work"
+    found=$(cd "$work" && export settings rules && become_supervisor ready)
+    set -- $?
+    rm -rf "$work"
+    [ "$1" = 0 ] || cannot_tell
+    case $found in lacks*) reported=yes ;; esac
+    [ -z "$found" ] || printf '%s\n' "$found"
 }
 
 # delegate ACTION [CANDIDATE]: returns the supervisor's answer.
@@ -218,7 +267,7 @@ start() {
     for directory in "$OCF_RESKEY_data" ${OCF_RESKEY_wal_directory:+"$OCF_RESKEY_wal_directory"}; do
         hand_over "$directory" || return "$OCF_ERR_GENERIC"
     done
-    prepare_run && : > "$run/started" || return "$OCF_ERR_GENERIC"
+    prepare_run && note_shared && : > "$run/started" || return "$OCF_ERR_GENERIC"
     delegate START || [ "$outcome" = PRIMARY ]
 }
 
@@ -250,7 +299,7 @@ stop() {
 
 withdraw() {
     for attribute in $attributes; do
-        case $attribute in "postgres-$name-state" | "postgres-$name-login") continue ;; esac
+        case ${attribute#"postgres-$name-"} in state | login | archiver | order) continue ;; esac
         crm attribute -l reboot -n "$attribute" -D &
     done
     case $(own_state) in
@@ -294,6 +343,12 @@ demote() {
     if [ ! -e "$run/started" ] || lacks_quorum; then end_processes; else delegate DEMOTE; fi
 }
 
+# Each call brings the settings. A failure is left to the next check.
+reconfig() {
+    [ ! -e "$run/started" ] || { note_shared && delegate STATUS; }
+    return "$OCF_SUCCESS"
+}
+
 # Notifications only save time: the next check would do the same.
 notify() {
     [ ! -e "$run/started" ] || delegate "$@"
@@ -301,7 +356,7 @@ notify() {
 }
 
 case ${1:-}:${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-} in
-    promote:* | demote:*) prepared "$1" ;;
+    promote:* | demote:* | reconfig:*) prepared "$1" ;;
     notify:pre-promote) prepared notify PRE_PROMOTE "${OCF_RESKEY_CRM_meta_notify_promote_uname:-}" ;;
     notify:post-stop | notify:post-start | notify:post-promote) prepared notify CHANGED ;;
     notify:*) ;;

@@ -8,7 +8,8 @@ public final class Secrets {
     private static final Pattern SECRET_NAME =
             Pattern.compile("(?i)(?!.*(script|file|path)$).*(pass|pwd|community|secret|key|.token$|_kg$).*");
     /** Mount options and URLs can carry a password. */
-    private static final Pattern SECRET_INSIDE = Pattern.compile("(?i)pass\\w{0,6}=|://[^/:@]++:[^/@]++@");
+    private static final Pattern SECRET_INSIDE =
+            Pattern.compile("(?i)pass\\w{0,6}=|secrets=|://[^/:@]++:[^/@]++@");
     private static final Pattern SECRET_SUMMARY =
             Pattern.compile("(?i)\\b(password|passphrase|secret|token|key|credentials?|community)\\b");
     /** Words of a summary that is only about a credential: where it is kept, or how it is used. */

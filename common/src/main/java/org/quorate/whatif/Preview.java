@@ -15,10 +15,10 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param pauses   those that begin or end
  * @param fails    whether one of the orders would fail; a remark says why
  * @param postponed the changes of the draft that wait for the end of a pause
- * @param strays   the findings of the draft's probes that would hold up a start, as sentences
+ * @param risks    the findings of probes and agents that stand against it, as sentences
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> strays) {
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks) {
 
     /**
      * A service that goes on by its old definition.

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.core.Call;
+import org.quorate.postgres.core.archive.ArchiveRecord;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Password;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -29,15 +32,17 @@ import org.quorate.time.Moment;
  * The conversation with the agent, in lines over two FIFOs. The agent runs as root, and does for the supervisor what
  * needs root or rgmanager.
  *
- * <p>The agent sends {@code call TOKEN ACTION INSTANCES FORMER_PASSWORD [CANDIDATE]}. The current password precedes
- * that as {@code password TEXT}, which a supervisor of release 0.4.0 ignores. The supervisor replies with
+ * <p>The agent sends {@code call TOKEN ACTION INSTANCES FORMER_PASSWORD [CANDIDATE]}. The current password and two
+ * attributes precede that as {@code password TEXT}, {@code settings TEXT} and {@code rules TEXT}, which a supervisor of
+ * release 0.4.0 ignores. The supervisor replies with
  * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
  * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
- * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD} and {@code rewinding yes|no}.
+ * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD}, {@code archive RECORD} and
+ * {@code rewinding yes|no}.
  */
 final class AgentLink {
     private static final String CALL = "call ";
-    private static final String PASSWORD = "password ";
+    private static final List<String> VALUES = List.of("password", "settings", "rules");
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     private final String resource;
@@ -45,8 +50,8 @@ final class AgentLink {
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     /** A call that came while another was in progress. */
     private Optional<String> early = Optional.empty();
-    /** The last current password that the agent has sent. */
-    private volatile Optional<String> password = Optional.empty();
+    /** The last of each of the {@link #VALUES} that the agent has sent. */
+    private final Map<String, String> values = new ConcurrentHashMap<>();
     private Moment lastSent = Clock.MONOTONIC.now();
 
     /** The agent of the current call was killed, and the next one has come. */
@@ -59,7 +64,7 @@ final class AgentLink {
      *
      * @param passwords none if the agent has not derived them this time
      */
-    record Request(Call call, Map<Password, String> passwords) {}
+    record Request(Call call, Map<Password, String> passwords, SharedSettings shared) {}
 
     AgentLink(String resource, InputStream in, OutputStream out) {
         this.resource = resource;
@@ -69,8 +74,9 @@ final class AgentLink {
     }
 
     private void receive(String line) {
-        if (line.startsWith(PASSWORD)) {
-            password = Optional.of(line.substring(PASSWORD.length()));
+        var words = line.split(" ", 2);
+        if (words.length == 2 && VALUES.contains(words[0])) {
+            values.put(words[0], words[1]);
         } else {
             lines.add(line);
         }
@@ -85,10 +91,11 @@ final class AgentLink {
         }
         var words = line.split(" ", 6);
         send("begin " + words[1]);
-        var passwords = password.filter(_ -> !words[4].equals("-"))
+        var passwords = Optional.ofNullable(values.get("password")).filter(_ -> !words[4].equals("-"))
                 .map(current -> Map.of(Password.FORMER, words[4], Password.CURRENT, current)).orElse(Map.of());
         return Optional.of(new Request(new Call(Call.Action.valueOf(words[2]), words.length > 5 ? words[5].strip() : "",
-                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), passwords));
+                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), passwords,
+                SharedSettings.parse(values.getOrDefault("settings", ""), values.getOrDefault("rules", ""))));
     }
 
     /** Waits, and shows the agent that the call goes on. */
@@ -121,6 +128,10 @@ final class AgentLink {
 
     void store(PrimaryRecord record) throws IOException, InterruptedException, Abandoned {
         order("store " + record.text(), "the cluster has not stored the record");
+    }
+
+    void store(ArchiveRecord record) throws IOException, InterruptedException, Abandoned {
+        order("archive " + record.text(), "the cluster has not stored the archive's progress");
     }
 
     /** The note is beside the data directory, since pg_rewind would remove it from there. */

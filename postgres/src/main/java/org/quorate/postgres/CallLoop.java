@@ -5,23 +5,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
+import org.quorate.postgres.core.archive.ArchiveRecord;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Facts;
 import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Source;
+import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.data.CopyJobs;
 import org.quorate.postgres.data.DataDirectory;
+import org.quorate.postgres.data.WalFolder;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Proc;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
 import org.quorate.postgres.server.LocalServer;
+import org.quorate.postgres.trial.DiskTrial;
+import org.quorate.postgres.trial.LoginTrials;
 import org.quorate.time.Clock;
 
 /** Observes, asks the core and carries out its steps, until a call of the agent has its answer. */
@@ -40,6 +48,9 @@ final class CallLoop {
     private final LocalServer server;
     private final CopyJobs jobs;
     private final ReplicationAccess access;
+    private final WalFolder wal;
+    private final LoginTrials logins;
+    private final DiskTrial disk;
     /** The cluster as it was last read, with this supervisor's writes since. */
     private Optional<ClusterView> view = Optional.empty();
     private Optional<Source> source = Optional.empty();
@@ -57,6 +68,9 @@ final class CallLoop {
         server = new LocalServer(resource, programs, directory);
         jobs = new CopyJobs(resource, programs);
         access = new ReplicationAccess(resource, server);
+        wal = new WalFolder(resource, programs, directory);
+        logins = new LoginTrials(resource, programs);
+        disk = new DiskTrial(resource.data());
     }
 
     /** For any thread. */
@@ -75,9 +89,13 @@ final class CallLoop {
             access.begin(request);
             server.begin();
             read(call);
+            if (call.isCheck() && view.isPresent()) {
+                takeOrder(view.get());
+            }
             answer = answer(call);
             if (call.isCheck()) {
                 publishLogin();
+                beginTrials();
             }
         } catch (AgentLink.Abandoned _) {
             core.interrupted();
@@ -104,6 +122,41 @@ final class CallLoop {
             access.apply(view.get());
         } catch (IOException failure) {
             Log.write("cannot update the logins between the nodes: " + Failures.describe(failure));
+        }
+    }
+
+    /** An order does what its marker file does. */
+    private void takeOrder(ClusterView cluster) throws InterruptedException, AgentLink.Abandoned {
+        String text = cluster.value(cluster.self(), Attribute.ORDER);
+        if (text.isEmpty()) {
+            return;
+        }
+        try {
+            for (var order : InstanceOrder.values()) {
+                if (text.equals(order.text(cluster.record().text()))) {
+                    switch (order) {
+                        case CLONE -> directory.requestClone();
+                        case PROMOTE -> directory.requestPromotion();
+                        case BACKED_UP -> store(cluster.archive().withGap(0));
+                    }
+                }
+            }
+            agent.put(new ClusterView.Value(cluster.self(), Attribute.ORDER, ""));
+        } catch (IOException failure) {
+            Log.write("cannot take the order " + text + ": " + Failures.describe(failure));
+        }
+    }
+
+    private void store(ArchiveRecord progress) throws IOException, InterruptedException, AgentLink.Abandoned {
+        agent.store(progress);
+        view = view.map(cluster -> cluster.with(progress));
+    }
+
+    /** After a check, which has repaired what is the cluster's own. The next check has the results. */
+    private void beginTrials() {
+        view.ifPresent(cluster -> logins.tend(cluster, server.stamp(), server::logInAgain));
+        if (server.isReady()) {
+            disk.begin();
         }
     }
 
@@ -169,7 +222,13 @@ final class CallLoop {
                     || some.has(Data.Flag.CLONE_REQUEST) || some.has(Data.Flag.REWINDING))
                     .orElseThrow(() -> unreadable);
         }
-        var facts = new Facts(view, data, server.observe(data, call.isCheck()), job, source);
+        var seen = server.observe(data, call.isCheck());
+        String self = view.map(ClusterView::self).orElse("");
+        boolean archives = data.content() == Data.Content.DATABASE && job.state() == Job.State.NONE
+                && (seen.is(Server.Phase.ABSENT) || seen.is(Server.Phase.PRIMARY) && call.isCheck());
+        var facts = new Facts(view, data, seen, job, source,
+                new Trials(server.fileFault(), logins.ownFailure(self), logins.report(self), disk.waited()),
+                archives ? Optional.of(wal.observe(data)) : Optional.empty());
         noteRole(facts);
         return facts;
     }
@@ -191,6 +250,18 @@ final class CallLoop {
                 agent.store(record);
                 view = view.map(cluster -> cluster.with(record));
             }
+            case Step.StoreArchive(var progress) -> store(progress);
+            case Step.MarkWal(var names, var state) -> {
+                wal.mark(names, state);
+                server.wakeArchiver();
+            }
+            case Step.FetchWal fetch -> wal.fetch(fetch);
+            case Step.SkipIfArchived(var name, var command) -> {
+                if (wal.isArchived(name, command)) {
+                    take(new Step.MarkWal(List.of(name), WalFiles.State.DONE), call, facts);
+                }
+            }
+            case Step.EndForeignSenders() -> server.endForeignSenders();
             case Step.WriteMark(var mark) -> directory.write(mark);
             case Step.RemoveRequests() -> directory.removeRequests();
             case Step.StartServer(boolean asStandby) -> server.start(asStandby, view.orElseThrow().self());
@@ -208,9 +279,9 @@ final class CallLoop {
             case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record));
             case Step.StartClone start -> jobs.clone(start);
             case Step.StartRewind(var record) -> {
-                boolean fromArchive = server.hasArchive();
+                var archiveConfig = server.archiveConfig();
                 agent.noteRewinding(true);
-                jobs.rewind(record, fromArchive);
+                jobs.rewind(record, archiveConfig);
             }
             case Step.AcceptCopy(var mark) -> {
                 jobs.accept(mark);

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.core.Logins;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Password;
@@ -33,6 +34,9 @@ final class ReplicationAccess {
     /** This node's addresses at the last check. */
     private List<String> own = List.of();
 
+    /** As of the current call. */
+    private SharedSettings shared = SharedSettings.NONE;
+
     ReplicationAccess(Resource resource, LocalServer server) {
         this.resource = resource;
         this.server = server;
@@ -40,6 +44,7 @@ final class ReplicationAccess {
 
     void begin(AgentLink.Request request) {
         passwords = request.passwords().isEmpty() ? passwords : request.passwords();
+        shared = request.shared();
         own = request.call().isCheck() ? List.of() : own;
     }
 
@@ -56,7 +61,7 @@ final class ReplicationAccess {
         Stream.concat(published.orElse(List.of()).stream(), addresses.named(view.nodes()).stream())
                 .flatMap(address -> NodeAddresses.network(address).stream()).forEach(network -> seen.put(network, now));
         seen.values().removeIf(last -> last.plus(RETENTION).isBefore(now));
-        server.admit(published.isPresent() ? List.copyOf(seen.keySet()) : List.of("all"));
+        server.apply(published.isPresent() ? List.copyOf(seen.keySet()) : List.of("all"), shared);
         if (passwords.isEmpty()) {
             return;
         }

@@ -4,10 +4,14 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Resource;
+import org.quorate.postgres.server.DraftTrial;
 
 /** The program {@code postgres-supervisor}. Only the agent starts it, with the two FIFOs as input and output. */
 public final class Supervisor {
@@ -16,8 +20,8 @@ public final class Supervisor {
 
     private Supervisor() {}
 
-    /** Runs it. */
-    public static void main(String[] args) throws InterruptedException {
+    /** Runs it. With the argument {@code ready}, it only tries the settings of a draft. */
+    public static void main(String[] args) throws InterruptedException, IOException, SQLException {
         if (System.getenv("work") == null) {
             System.err.println("postgres-supervisor: only the agent postgres starts this program");
             System.exit(2);
@@ -29,6 +33,11 @@ public final class Supervisor {
             Runtime.getRuntime().halt(1);
         });
         var resource = Resource.of(System.getenv());
+        if (List.of(args).equals(List.of("ready"))) {
+            new DraftTrial(resource, SharedSettings.parse(System.getenv("settings"), System.getenv("rules"))).findings()
+                    .forEach(System.out::println);
+            return;
+        }
         var agent = new AgentLink(resource.name(), System.in, new FileOutputStream(FileDescriptor.out));
         var loop = new CallLoop(resource, agent);
         if (resource.rolePort() != 0) {

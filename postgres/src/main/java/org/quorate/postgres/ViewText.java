@@ -2,8 +2,11 @@ package org.quorate.postgres;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.config.postgres.InstanceOrder;
+import org.quorate.postgres.core.archive.ArchiveRecord;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -18,7 +21,7 @@ final class ViewText {
     static ClusterView parse(String resource, List<String> lines) throws IOException {
         String self = "";
         boolean quorate = false;
-        String record = "";
+        var stored = new HashMap<String, String>();
         var nodes = new ArrayList<String>();
         var online = new ArrayList<String>();
         var values = new ArrayList<ClusterView.Value>();
@@ -29,15 +32,15 @@ final class ViewText {
                 case "quorate" -> quorate = words[1].equals("1");
                 case "member" -> online.add(words[1]);
                 case "node" -> nodes.add(words[1]);
-                case "cluster" -> record = words[1].equals("postgres-" + resource + "-record")
-                        ? line.split(" ", 3)[2] : record;
+                case "cluster" -> stored.put(words[1], line.split(" ", 3)[2]);
                 case "status" -> Stream.of(Attribute.values()).filter(one -> one.nameFor(resource).equals(words[2]))
                         .forEach(attribute -> values.add(new ClusterView.Value(words[1], attribute, words[3])));
                 default -> throw new IOException("rgmanager has answered with an unknown line: " + line);
             }
         }
-        String text = record;
+        String text = stored.getOrDefault(InstanceOrder.recordAttribute(resource), "");
         return new ClusterView(self, quorate, nodes, online, PrimaryRecord.parse(text).orElseThrow(() ->
-                new IOException("the attribute postgres-" + resource + "-record is damaged: " + text)), values);
+                new IOException("the attribute postgres-" + resource + "-record is damaged: " + text)), values,
+                ArchiveRecord.parse(stored.getOrDefault("postgres-" + resource + "-archive", "").strip()));
     }
 }

@@ -51,6 +51,12 @@ final class AgentRequests implements ClusterAccess {
                         names.get(one.node()), one.promoted(), one.failed())).toList());
     }
 
+    /** The attribute of a node, or without one, of the cluster; empty if it is not set. */
+    String value(String node, String name) {
+        return snapshot().attributes().stream().filter(one -> one.node().equals(node) && one.name().equals(name))
+                .map(Snapshot.Attribute::value).findFirst().orElse("");
+    }
+
     @Override
     public boolean write(String node, String name, boolean forever, Optional<String> value) {
         var id = node.isEmpty() ? Optional.of(0) : idOf(node, ask(Optional.empty()).view());

@@ -3,6 +3,7 @@ package org.quorate.rgmanager;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,6 +19,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
+import org.quorate.wire.Refused;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -34,6 +36,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final Consumer<ServicesEvent> eventQueue;
     private final PredictorProcess predictor;
     private final RunningChecks checks;
+    private final AgentRequests attributes;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final Set<Session<RgReply, RgEvent>> subscribers = ConcurrentHashMap.newKeySet();
@@ -44,7 +47,9 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         }
     }
 
-    LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks) {
+    LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks,
+            AgentRequests attributes) {
+        this.attributes = attributes;
         this.eventQueue = eventQueue;
         this.predictor = predictor;
         this.checks = checks;
@@ -80,12 +85,26 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
             eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             eventQueue.accept(new ServicesEvent.ResourcesAsked(open(session, id)));
+        } else if (request instanceof InternalRequest.ValueQuery(var node, var name) && session.caller().root()) {
+            session.replyInternal(id, new InternalReply.Value(attributes.value(node, name)));
+        } else if (request instanceof InternalRequest.SetValue write && session.caller().root()) {
+            set(session, id, write);
         } else if (!(request instanceof InternalRequest.Order(var order))) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {
             eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
         } else {
             session.reply(id, NOT_ROOT);
+        }
+    }
+
+    private void set(Session<RgReply, RgEvent> session, long id, InternalRequest.SetValue write) {
+        if (attributes.write(write.node(), write.name(), write.node().isEmpty(),
+                Optional.of(write.value()).filter(text -> !text.isEmpty()))) {
+            session.replyInternal(id, new InternalReply.Value(write.value()));
+        } else {
+            session.refuse(id, new Refused("EAGAIN", "the cluster has not confirmed " + write.name(),
+                    "try again when it has quorum"));
         }
     }
 

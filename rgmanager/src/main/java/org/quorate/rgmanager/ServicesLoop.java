@@ -87,7 +87,7 @@ final class ServicesLoop implements Closeable {
         core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
-        localRequests = new LocalRequests(this::tell, predictor, checks);
+        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests);
     }
 
     ServicesLoop start(Links through) {

@@ -74,7 +74,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 .collect(Collectors.toSet());
         return new DraftTest(node, faults(Inspection.of(draft, node, paths, programs).and(asked.draft().found()))
                 .map(one -> new DraftTest.Fault(one.service(), one.line(), one.blocksStart(), !known.contains(one)))
-                .toList(), asked.draft().untested(), List.of(), false);
+                .toList(), asked.draft().untested(), List.of(), false, asked.remarks());
     }
 
     private Stream<DraftTest.Fault> faults(Inspection found) {

@@ -12,11 +12,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.api.ccs.NodeReadiness.Finding;
 import org.quorate.config.xml.Element;
 import org.quorate.system.Paths;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.DraftTest;
 import org.quorate.wire.internal.Obstacle;
 
 /**
@@ -45,7 +47,7 @@ public final class AgentReadiness {
     }
 
     /** The reports for the active file and for a draft. */
-    public record Comparison(Report active, Report draft) {}
+    public record Comparison(Report active, Report draft, List<DraftTest.Remark> remarks) {}
 
     /** For the agents below these paths, and the services that this node may run. */
     public AgentReadiness(Paths paths, String node) {
@@ -91,10 +93,16 @@ public final class AgentReadiness {
         var own = new QuestionQueue(new QuestionProcesses(AGENT_LIMIT));
         own.submit(open, QuestionQueue.Choice.ALL);
         own.awaitFresh(deadline);
-        var comparison = new Comparison(report(old), report(open, own));
+        var comparison = new Comparison(report(old), report(open, own),
+                open.uses().stream().flatMap(use -> remarks(use.service(), own.answer(use.question()))).toList());
         // Nobody waits for the questions that have not begun.
         own.submit(new QuestionPlan(List.of(), ""), QuestionQueue.Choice.ALL);
         return comparison;
+    }
+
+    private static Stream<DraftTest.Remark> remarks(String service, Answer answer) {
+        return Stream.concat(answer.findings("restart").map(setting -> new DraftTest.Remark(service, true, setting)),
+                answer.findings("note").map(text -> new DraftTest.Remark(service, false, text)));
     }
 
     private Optional<QuestionPlan> plan(Element cluster, QuestionQueue.Choice choice, Moment deadline)

@@ -14,6 +14,8 @@ record Answer(List<String> lines, String untested) {
     static final Answer READY = new Answer(List.of(), "");
 
     private static final Pattern FINDING = Pattern.compile("(lacks|network|boot) .+");
+    /** What new values would mean to the running resource. */
+    private static final Pattern REMARK = Pattern.compile("(restart|note) .+");
     private static final int MOST_LINES = 10;
     private static final int LONGEST_LINE = 400;
     private static final int INVALID_ARGUMENTS = 2;
@@ -27,11 +29,13 @@ record Answer(List<String> lines, String untested) {
     }
 
     static Answer of(Question question, int status, String output) {
-        if (status == 0 || status == UNIMPLEMENTED) {
-            return READY;
-        }
         var lines = output.lines().map(line -> line.substring(0, Math.min(line.length(), LONGEST_LINE)))
                 .map(line -> line.replaceAll("\\p{Cc}", " "));
+        if (status == 0 && question.form() == Question.Form.READY) {
+            return new Answer(lines.filter(REMARK.asMatchPredicate()).limit(MOST_LINES).toList(), "");
+        } else if (status == 0 || status == UNIMPLEMENTED) {
+            return READY;
+        }
         var failed = none("its agent exits with " + status);
         if (question.form() != Question.Form.READY) {
             return status > NOT_CONFIGURED ? failed : ofValidation(question, status, lines);

@@ -85,6 +85,9 @@ final class ApplicationResources {
                 never_synchronous | text | - | newer | nodes that no commit waits for; never promoted either
                 max_lag | int | 16 | newer | MiB of WAL by which a replica may be behind and still get readers
                 role_port | int | 0 | newer | TCP port for a load balancer's HTTP check of the role; 0 for none
+                stall_timeout | int | 120 | newer | seconds for which the primary's disk may stall; 0 for no limit
+                settings | text | - | newer live | lines of postgresql.conf for all nodes, separated by semicolons
+                hba | text | - | newer live | lines of pg_hba.conf for all nodes, separated by semicolons
                 """);
     }
 

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * @param untested why some tests have no result; else empty
  * @param tooOld   whether the member runs release 0.4.0, which tests no draft
  */
-public record DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld) {
+public record DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld,
+        List<Remark> remarks) {
     /**
      * Something that the verdict would warn of.
      *
@@ -20,7 +21,20 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
      */
     public record Fault(String service, String line, boolean blocksStart, boolean isNew) {}
 
+    /**
+     * An agent's word on what new values mean to its running resource.
+     *
+     * @param restart whether the text names a setting that only a restart applies
+     */
+    public record Remark(String service, boolean restart, String text) {}
+
+    /** A result without remarks. */
+    public DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld) {
+        this(node, faults, untested, probes, tooOld, List.of());
+    }
+
     public DraftTest {
+        remarks = List.copyOf(remarks);
         faults = List.copyOf(faults);
         probes = List.copyOf(probes);
     }
@@ -29,7 +43,8 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
     public DraftTest and(DraftTest more) {
         return new DraftTest(node, Stream.concat(faults.stream(), more.faults.stream()).distinct().toList(),
                 untested.isEmpty() ? more.untested : untested,
-                Stream.concat(probes.stream(), more.probes.stream()).toList(), tooOld);
+                Stream.concat(probes.stream(), more.probes.stream()).toList(), tooOld,
+                Stream.concat(remarks.stream(), more.remarks.stream()).distinct().toList());
     }
 
     /** A member that has tested nothing. */

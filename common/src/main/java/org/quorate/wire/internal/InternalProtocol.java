@@ -26,7 +26,9 @@ public final class InternalProtocol {
                     .with(FIRST + 8, InternalRequest.TestDraft.class)
                     .with(FIRST + 9, InternalRequest.ResourcesQuery.class)
                     .with(FIRST + 10, InternalRequest.ChangeQuery.class)
-                    .with(FIRST + 11, InternalRequest.SilencesQuery.class),
+                    .with(FIRST + 11, InternalRequest.SilencesQuery.class)
+                    .with(FIRST + 12, InternalRequest.ValueQuery.class)
+                    .with(FIRST + 13, InternalRequest.SetValue.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
                     .with(FIRST + 1, InternalReply.Probes.class)
@@ -38,7 +40,8 @@ public final class InternalProtocol {
                     .with(FIRST + 7, InternalReply.DraftTests.class)
                     .with(FIRST + 8, InternalReply.Resources.class)
                     .with(FIRST + 9, InternalReply.ChangeState.class)
-                    .with(FIRST + 10, InternalReply.Silences.class),
+                    .with(FIRST + 10, InternalReply.Silences.class)
+                    .with(FIRST + 11, InternalReply.Value.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */
     public static final Refused UNKNOWN = new Refused("ENOTSUP", "this daemon does not know the request",

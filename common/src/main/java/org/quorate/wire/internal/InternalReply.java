@@ -46,6 +46,9 @@ public sealed interface InternalReply {
     /** Whether the services of a change have settled, after a wait of a few seconds at most. */
     record ChangeState(RgReply.Ended ended) implements InternalReply {}
 
+    /** The value of an attribute; empty if it is not set. */
+    record Value(String text) implements InternalReply {}
+
     /** The resources of the services, parents first. */
     record Resources(List<ResourceFact> all) implements InternalReply {
         public Resources {

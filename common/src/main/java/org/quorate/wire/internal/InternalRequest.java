@@ -54,6 +54,14 @@ public sealed interface InternalRequest {
     /** Asks ccsd for {@link InternalReply.ChangeState}, which the named node's ccsd gets from its rgmanager. */
     record ChangeQuery(String node, Touched touched, long ageMillis) implements InternalRequest {}
 
+    /**
+     * Asks rgmanager for the {@link InternalReply.Value} of a node's attribute, or without a node, of the cluster's.
+     */
+    record ValueQuery(String node, String name) implements InternalRequest {}
+
+    /** Sets such an attribute as an agent would, or deletes it if the value is empty. One of the cluster is stored. */
+    record SetValue(String node, String name, String value) implements InternalRequest {}
+
     /** An order of the client library for rgmanager. It travels by its own number, and gets an ordinary reply. */
     record Order(ServiceOrder order) implements InternalRequest {}
 }

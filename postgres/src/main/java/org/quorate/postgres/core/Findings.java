@@ -15,8 +15,6 @@ import org.quorate.postgres.core.fact.Upkeep;
 
 /** An instance's findings for {@code quorate check}: pending restarts, settings that differ, and other trouble. */
 final class Findings {
-    static final String TROUBLE = "attention";
-
     /** How long a server may accept connections while the supervisor has none. */
     private static final Duration LOCKED_OUT = Duration.ofSeconds(10);
     /** An attribute has at most 1024 characters. */
@@ -24,7 +22,8 @@ final class Findings {
     private static final int MOST_NAMES = 8;
     /** Settings that name something of one node, or that only make sense on one. */
     private static final Pattern LOCAL = Pattern.compile(
-            "listen_addresses|cluster_name|.*_director(y|ies)|.*_file|recovery_.*|restore_command|primary_.*");
+            "listen_addresses|cluster_name|.*_director(y|ies)|.*_file|recovery_.*|restore_command|primary_.*"
+                    + "|synchronous_standby_names");
 
     private final Stall withoutSession = new Stall();
 
@@ -45,14 +44,25 @@ final class Findings {
                 .map(place -> "the server ignores changes of its settings; correct " + place);
     }
 
-    static boolean hasTrouble(ClusterView view, String node) {
-        return List.of(view.value(node, Attribute.FINDINGS).split(" ")).contains(TROUBLE);
+    static boolean has(ClusterView view, String node, Trouble.Grade grade) {
+        return List.of(view.value(node, Attribute.FINDINGS).split(" ")).contains(grade.word());
     }
 
-    /** Publishes the findings; the settings are compared with those of these nodes. */
-    void publish(Round round, boolean trouble, List<String> others) {
-        var words = new ArrayList<>(trouble ? List.of(TROUBLE) : List.of());
+    /** Publishes the findings, with the troubles as the note. The settings are compared with those of these nodes. */
+    void publish(Round round, List<Trouble> troubles, List<String> others) {
+        var words = new ArrayList<>(Stream.of(Trouble.Grade.values()).filter(grade -> Trouble.reaches(troubles, grade))
+                .map(Trouble.Grade::word).toList());
+        if (!troubles.isEmpty()) {
+            round.note(troubles.stream().map(Trouble::text).collect(Collectors.joining("; ")));
+        }
+        round.put(Attribute.TRIALS, round.facts.trials().logins().text());
         round.upkeep().ifPresent(upkeep -> {
+            add(words, "restart", upkeep.pendingRestart().stream());
+            if (!round.facts.trials().fileFault().isEmpty()) {
+                // Such files say nothing of the settings in force.
+                round.put(Attribute.SETTINGS, "");
+                return;
+            }
             var shared = upkeep.files().keySet().stream().filter(LOCAL.asMatchPredicate().negate())
                     .limit(MOST_SETTINGS).toList();
             Function<String, String> digest = name -> digest(name + "=" + upkeep.files().get(name));
@@ -60,7 +70,6 @@ final class Findings {
                     .collect(Collectors.joining(" ")));
             var theirs = others.stream().map(node -> round.view().value(node, Attribute.SETTINGS))
                     .filter(text -> !text.isEmpty()).map(text -> List.of(text.split(" "))).toList();
-            add(words, "restart", upkeep.pendingRestart().stream());
             add(words, "differs", shared.stream()
                     .filter(name -> theirs.stream().anyMatch(digests -> !digests.contains(digest.apply(name)))));
         });
@@ -69,7 +78,8 @@ final class Findings {
 
     /** For an instance without a server. */
     static Round withdraw(Round round) {
-        return round.put(Attribute.FINDINGS, "").put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "");
+        return round.put(Attribute.FINDINGS, "").put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "")
+                .put(Attribute.TRIALS, "");
     }
 
     private static void add(List<String> words, String kind, Stream<String> settings) {

@@ -58,21 +58,24 @@ final class Following {
         // A published position must stay the end of the WAL, so it is withdrawn first.
         round.publish(copy.kind() == Copy.Kind.OURS ? NodeState.REPLICA : NodeState.NONE)
                 .configure(Wiring.receiving(upstream, archive ? Wiring.Archive.WAL : Wiring.Archive.OFF));
-        var trouble = findings.trouble(round);
+        var unfit = findings.trouble(round);
+        var troubles = unfit.map(why -> List.of(Trouble.plain(why)))
+                .orElseGet(() -> streams || streamed ? Trouble.ofTrials(round, false) : List.of());
+        boolean impaired = round.call.isCheck() ? Trouble.reaches(troubles, Trouble.Grade.SWITCHOVER)
+                : Findings.has(round.view(), round.self(), Trouble.Grade.SWITCHOVER);
         round.score(round.options.rulesOut(round.self()) ? Scores.NEVER
-                : copy.isListed() && trouble.isEmpty() ? Scores.ofMember(round.server()) : Scores.UNFIT);
+                : copy.isListed() && unfit.isEmpty() ? Scores.ofMember(round.server(), impaired) : Scores.UNFIT);
         if (!round.call.isCheck()) {
             return round.succeed();
         }
         if (!round.isEmpty()) {
             return round;
         }
-        findings.publish(round.put(Attribute.SLOTS, ""), trouble.isPresent(), List.of(upstream.node()));
-        trouble.ifPresent(round::note);
-        return streams ? keepUp(round, copy) : diagnose(round, copy);
+        findings.publish(round.put(Attribute.SLOTS, ""), troubles, List.of(upstream.node()));
+        return streams ? keepUp(round, copy, troubles) : diagnose(round, copy);
     }
 
-    private Round keepUp(Round round, Copy copy) {
+    private Round keepUp(Round round, Copy copy, List<Trouble> troubles) {
         stall.reset();
         streamed = true;
         restarted = false;
@@ -80,10 +83,11 @@ final class Following {
         if (copy.kind() == Copy.Kind.UNMARKED && round.data().timeline() == round.record().timeline()) {
             return round.then(new Step.WriteMark(copy.currentMark()));
         }
-        if (round.view().value(round.self(), Attribute.LAG).isEmpty() && findings.trouble(round).isEmpty()) {
+        if (round.view().value(round.self(), Attribute.LAG).isEmpty() && troubles.isEmpty()) {
             round.note("catching up with " + round.record().primary());
         }
-        round.upkeep().ifPresent(upkeep -> Slots.tendReplica(round, upkeep));
+        round.upkeep().filter(_ -> !Trouble.reaches(troubles, Trouble.Grade.STALLED))
+                .ifPresent(upkeep -> Slots.tendReplica(round, upkeep));
         return round.succeed();
     }
 

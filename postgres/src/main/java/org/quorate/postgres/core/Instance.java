@@ -26,6 +26,7 @@ public final class Instance {
     private final Options options;
     private final Shutdown shutdown = new Shutdown();
     private final Members members = new Members();
+    private final CommitWatch commits = new CommitWatch();
     private final Primary primary;
     private final Replica replica;
     /** The current call; the two fields below change with it. */
@@ -49,7 +50,7 @@ public final class Instance {
     public Instance(Options options) {
         this.options = options;
         var findings = new Findings();
-        primary = new Primary(members, findings);
+        primary = new Primary(members, findings, commits);
         replica = new Replica(shutdown, findings);
     }
 
@@ -64,6 +65,9 @@ public final class Instance {
     public List<Step> next(Facts facts, Moment now) {
         var round = new Round(options, call, facts, now);
         shutdown.observe(facts.server());
+        if (facts.view().filter(ClusterView::quorate).isPresent()) {
+            Archiving.report(round);
+        }
         Round decided = switch (call.action()) {
             case START, STATUS, PRE_PROMOTE, CHANGED -> check(round);
             case PROMOTE -> promotion.next(round);
@@ -133,6 +137,12 @@ public final class Instance {
             return (round.facts.view().isPresent() ? resign(round) : round).fail(fault.get());
         }
         if (server.is(Phase.PRIMARY) && !shutdown.isUnderWay()) {
+            if (call.isCheck() && Primary.isOpen(round)) {
+                commits.observe(round);
+                if (commits.callsForFailover(round)) {
+                    return shutdown.kill(resign(round)).fail("the server " + commits.trouble().orElseThrow());
+                }
+            }
             return primary.next(round);
         }
         if (round.facts.view().isEmpty()) {

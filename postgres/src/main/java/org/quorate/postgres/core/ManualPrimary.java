@@ -82,7 +82,8 @@ final class ManualPrimary {
         boolean fit = obstacle.isEmpty() && (server.is(Phase.PRIMARY) || !round.hasLeader());
         round.score(!fit ? Scores.UNFIT : round.data().isForced() ? Scores.FORCED : Scores.PRIMARY)
                 .note("was writable outside the cluster" + obstacle.map(why -> ", and " + why).orElse(""))
-                .put(Attribute.LAG, "").put(Attribute.READABLE, "").put(Attribute.FINDINGS, Findings.TROUBLE);
+                .put(Attribute.LAG, "").put(Attribute.READABLE, "")
+                .put(Attribute.FINDINGS, Trouble.Grade.ATTENTION.word());
         if (server.is(Phase.ABSENT)) {
             return round.succeed();
         }

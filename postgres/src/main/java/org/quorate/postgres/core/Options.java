@@ -11,9 +11,10 @@ import org.quorate.postgres.core.fact.Standbys;
  * @param log          the server's log, for messages
  * @param shutdownWait how long a clean shutdown may take
  * @param maxLagBytes  how far a replica may be behind and still get readers
+ * @param stallTimeout how long a primary may be unable to write; zero for no limit
  */
 public record Options(String data, String log, Synchronous synchronous, Duration shutdownWait,
-        List<String> neverPrimary, List<String> neverSynchronous, long maxLagBytes) {
+        List<String> neverPrimary, List<String> neverSynchronous, long maxLagBytes, Duration stallTimeout) {
     public Options {
         neverPrimary = List.copyOf(neverPrimary);
         neverSynchronous = List.copyOf(neverSynchronous);

@@ -1,8 +1,10 @@
 package org.quorate.postgres.core;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
@@ -16,10 +18,13 @@ import org.quorate.postgres.core.step.Step;
 final class Primary {
     private final Members members;
     private final Findings findings;
+    private final CommitWatch commits;
+    private final Archiving archiving = new Archiving();
     /** The replicas that were beyond the limit for readers at the last check; one such look is forgiven. */
     private List<String> lagging = List.of();
 
-    Primary(Members members, Findings findings) {
+    Primary(Members members, Findings findings, CommitWatch commits) {
+        this.commits = commits;
         this.members = members;
         this.findings = findings;
     }
@@ -57,11 +62,14 @@ final class Primary {
             }
             if (round.call.isCheck()) {
                 report(round);
+            }
+            // On a stalled disk, the supervisor's own writes would hang too.
+            if (round.call.isCheck() && commits.trouble().isEmpty()) {
                 keepUp(round);
             }
         } else if (round.facts.view().isPresent()) {
-            dropMembers(round).standBy(NodeState.NONE, "is writable, but its data does not match the cluster's record");
-            findings.publish(round, true, List.of());
+            String note = "is writable, but its data does not match the cluster's record";
+            findings.publish(dropMembers(round).standBy(NodeState.NONE, note), List.of(Trouble.plain(note)), List.of());
         }
         return round.then(new Step.Answer(Step.Result.PRIMARY, ""));
     }
@@ -70,10 +78,19 @@ final class Primary {
         var connected = Members.connected(round);
         boolean exempt = round.options.synchronous() != Options.Synchronous.OFF
                 && round.upkeep().filter(upkeep -> !upkeep.commitsWait()).isPresent();
-        var trouble = findings.trouble(round).or(() -> Optional.of(
-                "commits do not wait for replicas, because synchronous_commit is off or local").filter(_ -> exempt));
-        round.note(trouble.orElseGet(() -> summary(round, connected))).put(Attribute.LAG, "");
-        findings.publish(round, trouble.isPresent(), connected);
+        var texts = new ArrayList<String>();
+        commits.trouble().or(() -> findings.trouble(round)).ifPresent(texts::add);
+        if (exempt) {
+            texts.add("commits do not wait for replicas, because synchronous_commit is off or local");
+        }
+        round.upkeep().ifPresent(upkeep -> round.facts.wal()
+                .ifPresent(wal -> archiving.troubles(round, upkeep.archiver(), wal).forEach(texts::add)));
+        var troubles = Stream.concat(texts.stream().map(Trouble::plain), Trouble.ofTrials(round, true).stream())
+                .toList();
+        findings.publish(round.put(Attribute.LAG, ""), troubles, connected);
+        if (troubles.isEmpty()) {
+            round.note(summary(round, connected));
+        }
         round.server().session().ifPresent(session -> reportReplicas(round, session, connected));
     }
 
@@ -114,7 +131,7 @@ final class Primary {
     private static void reportReplica(Round round, String node, long lag) {
         boolean member = round.record().members().contains(node);
         round.put(node, Attribute.LAG, Long.toString(lag));
-        if (Findings.hasTrouble(round.view(), node)) {
+        if (Findings.has(round.view(), node, Trouble.Grade.ATTENTION)) {
             return;
         }
         if (member && round.view().value(node, Attribute.SCORE).equals(Long.toString(Scores.UNFIT))) {
@@ -135,7 +152,7 @@ final class Primary {
         return Math.round(bytes / Math.pow(1024, unit)) + " " + units.get(unit);
     }
 
-    private static void keepUp(Round round) {
+    private void keepUp(Round round) {
         var data = round.data();
         if (data.has(Data.Flag.PROMOTE_REQUEST) || data.has(Data.Flag.CLONE_REQUEST)) {
             round.warn("removing quorate.promote and quorate.clone from " + round.options.data()
@@ -157,6 +174,8 @@ final class Primary {
             if (!upkeep.roleCurrent()) {
                 round.then(new Step.EnsureRole());
             }
+            // A step that fails ends the check, and the server may have no room for another slot.
+            round.facts.wal().ifPresent(wal -> archiving.tend(round, upkeep, wal));
             Slots.tendPrimary(round, upkeep);
         });
     }

@@ -95,7 +95,7 @@ final class Repairs {
                 || !record.members().isEmpty();
         // The two ways take turns, so that a bad backup is not restored for ever.
         return round.say("cloning " + round.options.data() + " from " + record.primary())
-                .then(new Step.StartClone(record, attempts++ % 2 == 0, mayDropOld));
+                .then(new Step.StartClone(record, attempts++ % 2 == 0, mayDropOld, Slots.nameOf(round.self())));
     }
 
     private boolean isPausing(Round round) {

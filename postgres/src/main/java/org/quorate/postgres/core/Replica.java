@@ -200,6 +200,8 @@ final class Replica {
         if (round.isRecordsPrimary()) {
             return Scores.afterCrash(round.options, ready);
         }
-        return ready ? Scores.ofMember(round.server()) : Scores.REPLAYING;
+        return ready
+                ? Scores.ofMember(round.server(), Findings.has(round.view(), round.self(), Trouble.Grade.SWITCHOVER))
+                : Scores.REPLAYING;
     }
 }

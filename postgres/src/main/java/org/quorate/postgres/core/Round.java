@@ -79,7 +79,8 @@ final class Round {
     }
 
     Round put(String node, Attribute attribute, String text) {
-        boolean urgent = attribute == Attribute.STATE || attribute == Attribute.SCORE;
+        boolean urgent = attribute == Attribute.STATE || attribute == Attribute.SCORE
+                || attribute == Attribute.ARCHIVER;
         return (urgent || call.isCheck()) && !view().value(node, attribute).equals(text)
                 ? then(new Step.Put(new ClusterView.Value(node, attribute, text))) : this;
     }

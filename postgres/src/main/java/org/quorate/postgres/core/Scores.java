@@ -14,6 +14,8 @@ final class Scores {
     static final long REPLAYING = 2;
     /** The last primary, after its crash recovery. What crashed it may still be there. */
     static final long RECOVERED = 99;
+    /** A member whose promotion would lock a node out, or lose a slot. */
+    static final long IMPAIRED = 100;
     static final long MEMBER = 1000;
     static final long PRIMARY = 1001;
     static final long FORCED = 2000;
@@ -23,10 +25,10 @@ final class Scores {
     private Scores() {}
 
     /** A member that has more to replay takes longer to promote. */
-    static long ofMember(Server server) {
+    static long ofMember(Server server, boolean impaired) {
         long backlog = server.session().map(Session::replay).map(replay -> replay.received() - replay.replayed())
                 .orElse(0L);
-        return Math.clamp(MEMBER - backlog / BYTES_A_POINT, RECOVERED + 1, MEMBER);
+        return impaired ? IMPAIRED : Math.clamp(MEMBER - backlog / BYTES_A_POINT, IMPAIRED + 1, MEMBER);
     }
 
     /** For the last primary after a crash. If commits do not wait, only that node has them all. */

@@ -9,6 +9,8 @@ import org.quorate.time.Moment;
 /** Ends the server with growing force. No acknowledged commit is lost at any level. */
 final class Shutdown {
     private static final Duration IMMEDIATE_WAIT = Duration.ofSeconds(10);
+    /** A clean shutdown waits for each WAL sender until its consumer has confirmed all, which some never do. */
+    private static final Duration CONSUMER_WAIT = Duration.ofSeconds(1);
     private static final Duration KILL_WAIT = Duration.ofSeconds(20);
 
     /** The force that the server has been told to end with; empty if it has not, or is gone. */
@@ -16,10 +18,14 @@ final class Shutdown {
     /** When that force was first used. */
     private Moment since = Moment.START;
 
+    /** Whether the senders of such consumers have been ended; false while {@link #force} is empty. */
+    private boolean sendersEnded;
+
     /** To be called with each observation. */
     void observe(Server server) {
         if (server.is(Server.Phase.ABSENT)) {
             force = Optional.empty();
+            sendersEnded = false;
         }
     }
 
@@ -35,8 +41,19 @@ final class Shutdown {
             since = round.now;
             return round.then(new Step.StopServer(due));
         }
+        if (!sendersEnded && force.get() == Step.Force.FAST && round.hasLasted(since, CONSUMER_WAIT)) {
+            sendersEnded = true;
+            return round.then(new Step.EndForeignSenders());
+        }
         // A process may have been forked while the others were killed.
         return force.get() == Step.Force.KILL ? round.then(new Step.StopServer(Step.Force.KILL)) : round;
+    }
+
+    /** For a server that could not write a checkpoint. */
+    Round kill(Round round) {
+        force = Optional.of(Step.Force.KILL);
+        since = round.now;
+        return round.then(new Step.StopServer(Step.Force.KILL));
     }
 
     /** Waits for the end, and fails the call if not even SIGKILL brings it. */

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Upkeep;
@@ -23,6 +25,8 @@ import org.quorate.postgres.core.step.Step;
  */
 final class Slots {
     private static final String PREFIX = "quorate_";
+    /** Keeps the WAL that is not archived yet, so that the next primary can archive it. */
+    private static final String ARCHIVE = PREFIX + "_archive";
     private static final int LONGEST_STEM = 46;
     /** Positions are published in steps of 16 MiB, so that the attribute changes seldom. */
     private static final int STEP_BITS = 24;
@@ -30,6 +34,8 @@ final class Slots {
     private static final int LONGEST_LIST = 900;
     /** In the list, says that there is a logical slot for PostgreSQL to copy. No slot can have this name. */
     private static final String FAILOVER = "+failover";
+    /** In the list, precedes the name of each such slot. */
+    private static final String LOGICAL = "@";
     private static final Pattern ENTRY = Pattern.compile("([a-z0-9_]+):([0-9]{1,11})");
 
     private Slots() {}
@@ -48,10 +54,11 @@ final class Slots {
     static void tendPrimary(Round round, Upkeep upkeep) {
         var view = round.view();
         var others = view.nodes().stream().filter(node -> !node.equals(round.self())).toList();
+        var forArchive = upkeep.archiver().mode() == Archiver.Mode.ON ? List.of(ARCHIVE) : List.<String>of();
         var kept = new ArrayList<Slot>();
         for (var slot : upkeep.slots()) {
             if (slot.name().startsWith(PREFIX) && !slot.active()
-                    && (slot.lost() || !namesOf(others).contains(slot.name()))) {
+                    && (slot.lost() || !namesOf(others).contains(slot.name()) && !forArchive.contains(slot.name()))) {
                 round.then(new Step.DropSlot(slot.name()));
             } else {
                 kept.add(slot);
@@ -59,7 +66,12 @@ final class Slots {
         }
         round.put(Attribute.SLOTS, list(round, kept));
         remember(round, kept.stream().map(Slot::name));
-        others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)).map(Slots::nameOf)
+        long archived = view.archive().position();
+        kept.stream().filter(slot -> slot.name().equals(ARCHIVE) && slot.restart() < archived
+                        && view.archive().timeline() == round.data().timeline())
+                .forEach(_ -> round.then(new Step.AdvanceSlot(ARCHIVE, archived)));
+        Stream.concat(others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)).map(Slots::nameOf),
+                        forArchive.stream())
                 .filter(name -> kept.stream().noneMatch(slot -> slot.name().equals(name)))
                 .forEach(name -> round.then(new Step.CreateSlot(name)));
     }
@@ -70,9 +82,13 @@ final class Slots {
         if (slots.stream().anyMatch(Slots::isCopied)) {
             text.append(' ').append(FAILOVER);
         }
-        slots.stream().filter(slot -> slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0 && !slot.lost())
+        var physical = slots.stream()
+                .filter(slot -> slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0 && !slot.lost())
                 .sorted(Comparator.comparing(slot -> !slot.name().startsWith(PREFIX)))
-                .map(slot -> " " + slot.name() + ":" + (slot.restart() >> STEP_BITS))
+                .map(slot -> " " + slot.name() + ":" + (slot.restart() >> STEP_BITS));
+        var logical = slots.stream().filter(slot -> isCopied(slot) && !slot.lost())
+                .map(slot -> " " + LOGICAL + slot.name());
+        Stream.concat(physical, logical)
                 .forEach(entry -> text.append(text.length() + entry.length() <= LONGEST_LIST ? entry : ""));
         return text.toString();
     }
@@ -92,8 +108,19 @@ final class Slots {
     static Wiring.Upstream upstream(Round round) {
         var record = round.record();
         String slot = published(round).containsKey(nameOf(round.self())) ? nameOf(round.self()) : "";
+        // Only the synchronization can drop a copy whose original is gone.
+        boolean hasCopies = round.upkeep().map(upkeep -> upkeep.slots().stream()
+                        .anyMatch(one -> one.kind() == Upkeep.Kind.SYNCED))
+                .orElse(round.server().wiring().upstream().filter(Wiring.Upstream::syncsSlots).isPresent());
         return new Wiring.Upstream(record.primary(), record.port(), true, slot,
-                !slot.isEmpty() && words(round).contains(FAILOVER));
+                !slot.isEmpty() && (hasCopies || words(round).contains(FAILOVER)));
+    }
+
+    /** A logical slot of the primary that this replica's promotion would lose. */
+    static Optional<String> uncopied(Round round) {
+        return round.upkeep().flatMap(upkeep -> words(round).stream().filter(word -> word.startsWith(LOGICAL))
+                .map(word -> word.substring(LOGICAL.length())).filter(name -> upkeep.slots().stream().noneMatch(slot ->
+                        slot.name().equals(name) && slot.kind() == Upkeep.Kind.SYNCED && !slot.lost())).findFirst());
     }
 
     /** A slot that somebody has created on the replica itself is left alone. */
@@ -113,7 +140,7 @@ final class Slots {
                 continue;
             }
             known.add(slot.name());
-            if (slot.active() || slot.kind() == Upkeep.Kind.SYNCED && words(round).contains(FAILOVER)) {
+            if (slot.active() || slot.kind() == Upkeep.Kind.SYNCED) {
                 continue;
             }
             if (!copy || slot.lost() || slot.restart() == 0) {

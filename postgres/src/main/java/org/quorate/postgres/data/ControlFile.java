@@ -52,11 +52,6 @@ public record ControlFile(Map<String, String> fields) {
         return Long.parseLong(fields.get("Bytes per WAL segment"));
     }
 
-    /** The start of the WAL segment with this name. */
-    public static long segmentStart(String name, long segmentBytes) {
-        return (Long.parseLong(name, 8, 16, 16) << 32) + Long.parseLong(name, 16, 24, 16) * segmentBytes;
-    }
-
     Control control(int version, Path wal) throws IOException {
         var state = switch (fields.get("Database cluster state")) {
             case "shut down" -> Control.State.SHUT_DOWN;

@@ -10,12 +10,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.host.Failures;
+import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Proc;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
@@ -27,12 +29,15 @@ import org.quorate.postgres.host.TextFiles;
  */
 public final class CopyJobs {
     /** As {@code application_name}, so that a copy never counts as a replica that confirms commits. */
-    private static final String APPLICATION = "quorate_copy";
+    static final String APPLICATION = "quorate_copy";
     private static final String QUESTION = """
             select system_identifier, timeline_id, (select min(substr(name, 9)) from pg_ls_dir('pg_wal', true, false)
                 name where name ~ '^[0-9A-F]{24}$'), bytes_per_wal_segment
             from pg_control_system(), pg_control_checkpoint(), pg_control_init();
             select pg_tablespace_location(oid) from pg_tablespace where pg_tablespace_location(oid) like '/%'""";
+    private static final String RESERVATION = """
+            select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = '%1$s';
+            select pg_create_physical_replication_slot('%1$s', true)""";
     /** The first line of the note has the job's kind and generation, the second its pid, the third its exit status. */
     private static final String SCRIPT = "note=$1; shift; echo $$ >> \"$note\"; \"$@\"; echo $? >> \"$note\"";
 
@@ -103,7 +108,7 @@ public final class CopyJobs {
         }
         return new Source(Integer.parseInt(fields[1]) < record.timeline()
                 ? "waiting for the first checkpoint of " + record.primary() : "",
-                ControlFile.segmentStart("00000000" + fields[2], Long.parseLong(fields[3])));
+                WalFiles.segmentStart("00000000" + fields[2], Long.parseLong(fields[3])));
     }
 
     private String address(PrimaryRecord record) {
@@ -118,8 +123,21 @@ public final class CopyJobs {
             staging.prepare(tablespaces, record.version(), step.mayDropOld());
             // A restore would write into the directories of the old copy's tablespaces.
             boolean byCommand = step.byCommand() && !resource.cloneCommand().isBlank() && tablespaces.isEmpty();
-            launch(Job.Kind.CLONE, record.generation(), byCommand ? restore() : baseBackup(record));
+            var slot = Optional.of(step.slot()).filter(name -> reserve(record, name));
+            launch(Job.Kind.CLONE, record.generation(), byCommand ? restore() : baseBackup(record, slot));
         });
+    }
+
+    /** Makes the primary keep its WAL until the clone streams. Without a slot, the clone may still succeed. */
+    private boolean reserve(PrimaryRecord record, String slot) {
+        try {
+            programs.output(programs.of(record.version(), "psql"), "-XqAtw", "-c", RESERVATION.formatted(slot),
+                    address(record));
+            return true;
+        } catch (IOException failure) {
+            Log.write("cloning without a slot: " + Failures.describe(failure));
+            return false;
+        }
     }
 
     private List<String> restore() throws IOException {
@@ -128,22 +146,21 @@ public final class CopyJobs {
                 resource.cloneCommand() + "\nsync -f \"$PGDATA\"");
     }
 
-    private List<String> baseBackup(PrimaryRecord record) throws IOException {
+    private List<String> baseBackup(PrimaryRecord record, Optional<String> slot) throws IOException {
         var command = new ArrayList<>(List.of(programs.of(record.version(), "pg_basebackup"), "-w", "--checkpoint=fast",
-                "--no-manifest", "-D", staging.filling().toString(),
+                "--no-manifest", "--label=" + APPLICATION, "-D", staging.filling().toString(),
                 "--waldir=" + staging.wal().toRealPath().resolve(Staging.FILLING), "-d", address(record)));
+        slot.ifPresent(name -> command.add("--slot=" + name));
         tablespaces.forEach(location -> command.add("--tablespace-mapping=" + location.toString().replace("=", "\\=")
                 + "=" + location.resolve(Staging.FILLING).toString().replace("=", "\\=")));
         return command;
     }
 
-    /** Begins a rewind. With {@code fromArchive}, WAL that is missing is fetched by the {@code restore_command}. */
-    public void rewind(PrimaryRecord record, boolean fromArchive) throws IOException {
+    /** Begins a rewind. WAL that is missing is fetched by the {@code restore_command} of the file, if one is given. */
+    public void rewind(PrimaryRecord record, Optional<Path> archiveConfig) throws IOException {
         var command = new ArrayList<>(List.of(programs.of(record.version(), "pg_rewind"), "--no-ensure-shutdown", "-D",
                 resource.data().toString(), "--source-server=" + address(record)));
-        if (fromArchive) {
-            command.addAll(List.of("--restore-target-wal", "--config-file=" + resource.config()));
-        }
+        archiveConfig.ifPresent(file -> command.addAll(List.of("--restore-target-wal", "--config-file=" + file)));
         saveOwnFiles();
         launch(Job.Kind.REWIND, record.generation(), command);
     }

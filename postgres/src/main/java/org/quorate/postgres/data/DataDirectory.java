@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
@@ -29,13 +29,13 @@ public final class DataDirectory {
     static final String LOST_AND_FOUND = "lost+found";
     static final String WAL = "pg_wal";
     static final String CLONE_REQUEST = "quorate.clone";
-    static final List<String> REQUESTS = List.of("quorate.promote", CLONE_REQUEST);
+    static final String PROMOTE_REQUEST = "quorate.promote";
+    static final List<String> REQUESTS = List.of(PROMOTE_REQUEST, CLONE_REQUEST);
 
     private static final String SLOTS = "quorate.slots";
     private static final Map<String, Data.Flag> FLAGS = Map.of(STANDBY_SIGNAL, Data.Flag.STANDBY_SIGNAL,
             "backup_label", Data.Flag.BACKUP, "recovery.signal", Data.Flag.RECOVERY_SIGNAL,
-            "quorate.promote", Data.Flag.PROMOTE_REQUEST, CLONE_REQUEST, Data.Flag.CLONE_REQUEST);
-    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
+            PROMOTE_REQUEST, Data.Flag.PROMOTE_REQUEST, CLONE_REQUEST, Data.Flag.CLONE_REQUEST);
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
     private static final Pattern FORK = Pattern.compile("([0-9]{1,9})\t([0-9A-F]{1,8}/[0-9A-F]{1,8})\t.*");
 
@@ -128,13 +128,13 @@ public final class DataDirectory {
     }
 
     private int timeline() throws IOException {
-        return TextFiles.names(data.resolve(WAL)).stream().filter(SEGMENT.asMatchPredicate())
+        return TextFiles.names(data.resolve(WAL)).stream().filter(WalFiles::isSegment)
                 .mapToInt(name -> Integer.parseInt(name, 0, 8, 16)).reduce(control.timeline(), Math::max);
     }
 
-    private SortedMap<Integer, Long> forks(int timeline) {
+    SortedMap<Integer, Long> forks(int timeline) {
         var forks = new TreeMap<Integer, Long>();
-        TextFiles.read(data.resolve(WAL).resolve(HexFormat.of().withUpperCase().toHexDigits(timeline) + ".history"))
+        TextFiles.read(data.resolve(WAL).resolve(WalFiles.historyName(timeline)))
                 .lines().map(FORK::matcher).filter(Matcher::matches)
                 .forEach(line -> forks.put(Integer.parseInt(line.group(1)), ControlFile.position(line.group(2))));
         return forks;
@@ -161,6 +161,18 @@ public final class DataDirectory {
     /** Replaces the list of the primary's slots. */
     public void rememberSlots(List<String> names) throws IOException {
         TextFiles.write(data.resolve(SLOTS), names.stream().map(name -> name + "\n").collect(Collectors.joining()));
+    }
+
+    /** Creates {@code quorate.clone}. */
+    public void requestClone() throws IOException {
+        TextFiles.write(data.resolve(CLONE_REQUEST), "");
+    }
+
+    /** Creates {@code quorate.promote}, unless there is no database: the file would keep a clone out. */
+    public void requestPromotion() throws IOException {
+        if (version() > 0) {
+            TextFiles.write(data.resolve(PROMOTE_REQUEST), "");
+        }
     }
 
     /** Removes the administrator's requests. */

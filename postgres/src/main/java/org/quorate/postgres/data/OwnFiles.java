@@ -10,7 +10,8 @@ import org.quorate.postgres.host.TextFiles;
 
 /** The files in a data directory that belong to its node. A clone or rewind would replace them by the primary's. */
 final class OwnFiles {
-    private static final Pattern NAME = Pattern.compile(".*(\\.(crt|key|crl|pem)|local\\.conf)");
+    private static final Pattern NAME =
+            Pattern.compile(".*(\\.(crt|key|crl|pem)|local\\.conf)|quorate\\.valid\\..*");
 
     private OwnFiles() {}
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.quorate.postgres.host.TextFiles;
 
 /** Operations on trees of files. None follows a link inside a tree, and an interrupt ends each. */
-final class Trees {
+public final class Trees {
     private Trees() {}
 
     static long sizeBytes(Path path) throws IOException {
@@ -23,7 +23,8 @@ final class Trees {
         return size;
     }
 
-    static void delete(Path path) throws IOException {
+    /** Deletes a file or a tree, if it exists. */
+    public static void delete(Path path) throws IOException {
         for (String name : children(path)) {
             delete(path.resolve(name));
         }

@@ -46,7 +46,7 @@ public final class Programs {
 
     /** Starts a command for {@link #finish}. Its output must fit into a pipe. */
     public Process begin(String... command) throws IOException {
-        var builder = builder(List.of(command));
+        var builder = asServer(List.of(command));
         // The output is parsed.
         builder.environment().put("LC_ALL", "C");
         return builder.start();
@@ -72,9 +72,16 @@ public final class Programs {
 
     /** Starts a shell script in a session of its own, so that it outlives the supervisor. It writes to the log. */
     public Process detach(String script, List<String> arguments) throws IOException {
-        return builder(Stream.concat(Stream.of("setsid", "sh", "-c", "exec >&2; " + script, "sh"), arguments.stream())
+        return asServer(Stream.concat(Stream.of("setsid", "sh", "-c", "exec >&2; " + script, "sh"), arguments.stream())
                 .toList()).redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    }
+
+    /** A command with the variables that the server has. */
+    public ProcessBuilder asServer(List<String> command) {
+        var builder = builder(command);
+        builder.environment().putAll(ServerEnvironment.of(resource));
+        return builder;
     }
 
     /** Sends a signal, by its name. A process that is gone needs none. */

@@ -34,7 +34,8 @@ public record Resource(String name, Path data, Path work, String user, Optional<
         var options = new Options(environment.get("data"), environment.get("log"),
                 Options.Synchronous.valueOf(environment.get("synchronous").toUpperCase(Locale.ROOT)),
                 Duration.ofSeconds(Long.parseLong(environment.get("shutdown_wait"))), nodes.apply("never_primary"),
-                nodes.apply("never_synchronous"), Long.parseLong(environment.get("max_lag")) << 20);
+                nodes.apply("never_synchronous"), Long.parseLong(environment.get("max_lag")) << 20,
+                Duration.ofSeconds(Long.parseLong(environment.get("stall_timeout"))));
         // Debian keeps the configuration by the name under which the data directory was created.
         var debian = Path.of("/etc/postgresql", key.apply("data").replaceFirst("^/var/lib/postgresql/", ""),
                 "postgresql.conf");

@@ -35,6 +35,15 @@ public final class TextFiles {
         AtomicFile.rename(fresh, file);
     }
 
+    /** The same unless it has this content. Returns whether it has changed. */
+    public static boolean update(Path file, String text) throws IOException {
+        if (Files.exists(file) && read(file).equals(text)) {
+            return false;
+        }
+        write(file, text);
+        return true;
+    }
+
     /** Makes a file durable, or the names in a directory. */
     public static void sync(Path path) throws IOException {
         try (var channel = FileChannel.open(path)) {

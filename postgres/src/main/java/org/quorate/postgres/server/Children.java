@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.postgres.host.Proc;
 import org.quorate.postgres.host.Resource;
 
@@ -27,6 +28,15 @@ final class Children {
     record Found(Optional<Proc> startup, Optional<String> segment, Optional<Proc> receiver, boolean streams,
             int senders) {
         static final Found NONE = new Found(Optional.empty(), Optional.empty(), Optional.empty(), false, 0);
+    }
+
+    static Stream<Proc> foreignSenders(Proc postmaster) {
+        return postmaster.children().stream()
+                .filter(child -> child.title().matches(HEAD + "walsender (?!" + Resource.ROLE + " ).*"));
+    }
+
+    static Stream<Proc> archiver(Proc postmaster) {
+        return postmaster.children().stream().filter(child -> child.title().matches(HEAD + "archiver( .*)?"));
     }
 
     Found of(Proc postmaster) {

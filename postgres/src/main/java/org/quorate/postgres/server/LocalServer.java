@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.quorate.config.postgres.SharedSettings;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Password;
@@ -17,7 +18,6 @@ import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Session;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
-import org.quorate.postgres.data.ControlFile;
 import org.quorate.postgres.data.DataDirectory;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
@@ -36,6 +36,7 @@ public final class LocalServer {
     private final DataDirectory directory;
     private final ServerConfig config;
     private final Sessions sessions;
+    private final ConfigGuard guard;
     private final Children children = new Children();
     /** Has the pid of the server that the cluster has started, until that is told to stop. */
     private final Path serving;
@@ -50,10 +51,8 @@ public final class LocalServer {
     private Wiring wiring;
     /** A server ignores a reload while its configuration has a mistake, so that is repeated after the correction. */
     private boolean reloadIgnored;
-    /** The sources from which the role is to be admitted. */
-    private List<String> admitted = List.of();
-    /** Why they could not be written the last time; each check would log it again. */
-    private String hbaFailure = "";
+    /** Whether the files have been reviewed in this call. */
+    private boolean reviewed;
 
     /** Takes up a server that runs already. */
     public LocalServer(Resource resource, Programs programs, DataDirectory directory) {
@@ -62,6 +61,7 @@ public final class LocalServer {
         this.directory = directory;
         config = new ServerConfig(resource, programs);
         sessions = new Sessions(resource, directory);
+        guard = new ConfigGuard(resource, programs, config, sessions);
         serving = resource.work().resolve("serving");
         wiring = config.inherited();
     }
@@ -76,33 +76,40 @@ public final class LocalServer {
         return sessions.accepted();
     }
 
-    /** Admits the role only from these sources, at once or from the next start on. */
-    public void admit(List<String> sources) throws IOException {
-        admitted = sources;
+    /** Admits the role only from these sources, and applies cluster.conf, at once or from the next start on. */
+    public void apply(List<String> sources, SharedSettings shared) throws IOException {
+        config.admit(sources, shared.rules());
+        boolean changed = config.sources().share(shared.settings());
         locate();
-        if (postmaster.isPresent() && isOurs() && writeHba()) {
+        if (postmaster.isPresent() && isOurs() && config.writeHba(directory.version()) | changed) {
             reload();
         }
     }
 
-    /** Returns whether the file has changed. One that cannot be written may admit the nodes as it is. */
-    private boolean writeHba() {
-        try {
-            boolean changed = config.admitRole(directory.version(), admitted);
-            hbaFailure = "";
-            return changed;
-        } catch (IOException failure) {
-            if (!Failures.describe(failure).equals(hbaFailure)) {
-                hbaFailure = Failures.describe(failure);
-                Log.write("cannot admit the nodes in pg_hba.conf: " + hbaFailure);
-            }
-            return false;
-        }
+    /** What is wrong with the configuration files; else empty. */
+    public String fileFault() {
+        return guard.fault().isEmpty() ? config.rulesFault() : guard.fault();
+    }
+
+    /** Whether the server accepted connections at the last observation, and has not been told to stop. */
+    public boolean isReady() {
+        return postmaster.filter(one -> one.status().equals("ready")).isPresent() && Files.exists(serving);
+    }
+
+    /** Changes whenever the server reads its files; empty without a connection. */
+    public String stamp() {
+        return sessions.loadTime().map(time -> Integer.toHexString(time.hashCode())).orElse("");
+    }
+
+    /** Logs in as the supervisor does after a restart. For any thread. */
+    public void logInAgain() throws IOException {
+        sessions.logInAgain(Postmaster.of(resource.data()).orElseThrow(() -> new IOException("no server runs")));
     }
 
     /** A call begins, so slots and settings are read anew. */
     public void begin() {
         sessions.forgetUpkeep();
+        reviewed = false;
     }
 
     /** Finds out whether the server hangs. Only a check gives one that has hung another chance. */
@@ -128,18 +135,29 @@ public final class LocalServer {
         var session = postmaster.filter(_ -> !hangs && (phase == Phase.PRIMARY || phase == Phase.STANDBY))
                 .flatMap(one -> sessions.observe(one, phase == Phase.PRIMARY, check,
                         found.startup().filter(_ -> found.receiver().isEmpty()).map(startup -> () -> wake(startup))));
-        var upkeep = session.flatMap(Session::upkeep).filter(one -> one.mistake().isEmpty());
-        if (upkeep.isPresent()) {
-            config.useRestoreCommand(upkeep.get().files().getOrDefault("restore_command", ""));
-            if (reloadIgnored) {
-                reload();
-            }
+        if (session.flatMap(Session::upkeep).isPresent() && !reviewed && isOurs()) {
+            reviewed = true;
+            review(sessions.files());
         }
         long replaying = found.segment().filter(_ -> data.content() == Data.Content.DATABASE)
-                .map(name -> ControlFile.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
+                .map(name -> WalFiles.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
         return new Server(phase, isOurs(), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
                 new Server.Helpers(receiver(session.isPresent()), found.senders(), replaying), sessions.checkpoints(),
                 session);
+    }
+
+    /** A failure is no fault of the server, and the next check tries again. */
+    private void review(FileSettings files) {
+        try {
+            if (files.mistake().isEmpty()) {
+                config.useRestoreCommand(files.common().getOrDefault("restore_command", ""));
+            }
+            if (guard.review(directory.version(), files) || reloadIgnored) {
+                reload();
+            }
+        } catch (IOException failure) {
+            Log.write("cannot review the configuration files: " + Failures.describe(failure));
+        }
     }
 
     /** {@code pg_ctl restart} keeps the arguments, and a pid can be used again, so both must match. */
@@ -196,20 +214,12 @@ public final class LocalServer {
         return postmaster.map(Postmaster::process).or(() -> launched.map(process -> new Proc(process.pid())));
     }
 
-    /** Launches the server. A standby gets at least the limits that its primary had. */
+    /** Launches the server. */
     public void start(boolean asStandby, String self) throws IOException {
-        var command = config.prepare(directory.version(),
-                asStandby ? directory.controlFile().limits() : new TreeMap<>());
-        writeHba();
-        config.write(Wiring.DETACHED, self);
+        var started = new Launcher(resource, programs, directory, config, serving).start(asStandby, self);
         wiring = Wiring.DETACHED;
-        var sockets = config.read(directory.version(), List.of("port", "unix_socket_directories"));
-        StaleLocks.remove(resource.data(), Integer.parseInt(sockets.get("port")),
-                sockets.get("unix_socket_directories"));
-        directory.prepareStart(asStandby);
-        // The shell notes the pid, so that no server runs without the note if the supervisor dies now.
-        Files.writeString(serving, "");
-        launched = Optional.of(programs.detach("echo $$ > serving && echo $$ > served && exec \"$@\"", command));
+        launched = Optional.of(started.process());
+        guard.started(started.onCopy());
     }
 
     /** Changes the settings of the running server. */
@@ -235,6 +245,7 @@ public final class LocalServer {
     }
 
     private void reload() throws IOException {
+        guard.beforeReload(directory.version());
         var before = sessions.loadTime();
         programs.signal("HUP", postmaster.orElseThrow().process().pid());
         reloadIgnored = !sessions.awaitReload(before);
@@ -275,6 +286,19 @@ public final class LocalServer {
         }
     }
 
+    /** Ends the WAL senders of other consumers than the replicas. */
+    public void endForeignSenders() {
+        process().stream().flatMap(Children::foreignSenders).flatMap(sender -> ProcessHandle.of(sender.pid()).stream())
+                .forEach(ProcessHandle::destroy);
+    }
+
+    /** The archiver would look for new work only after a minute. */
+    public void wakeArchiver() throws IOException {
+        for (var archiver : process().stream().flatMap(Children::archiver).toList()) {
+            programs.signal("HUP", archiver.pid());
+        }
+    }
+
     /** Asks for the promotion, which needs no connection. */
     public void promote() throws IOException {
         programs.output(programs.of(directory.version(), "pg_ctl"), "promote", "-s", "-W", "-D",
@@ -312,8 +336,10 @@ public final class LocalServer {
         sessions.give(queries -> queries.call("pg_drop_replication_slot", Sql.literal(name)));
     }
 
-    /** Whether the administrator has set a {@code restore_command}. */
-    public boolean hasArchive() throws IOException {
-        return !config.read(directory.version(), List.of("restore_command")).get("restore_command").isEmpty();
+    /** A valid configuration file with the administrator's {@code restore_command}, if there is one. */
+    public Optional<Path> archiveConfig() throws IOException {
+        guard.beforeReload(directory.version());
+        return config.read(directory.version(), List.of("restore_command")).get("restore_command").isEmpty()
+                ? Optional.empty() : Optional.of(config.sources().chosen());
     }
 }

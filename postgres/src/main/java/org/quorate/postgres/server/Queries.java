@@ -1,6 +1,5 @@
 package org.quorate.postgres.server;
 
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.fact.Session;
 import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Upkeep;
@@ -33,26 +33,41 @@ record Queries(Sql sql, int version) {
             where status = 'streaming' and coalesce(wait_event, 'WalReceiverMain') = 'WalReceiverMain'
                 and greatest(receive_start_lsn, latest_end_lsn) >= pg_last_wal_replay_lsn()""";
     private static final String FILES = """
-            select lower(name), setting, sourcefile, sourceline, error from pg_file_settings order by seqno""";
+            select concat(lower(name)), concat(setting), concat(sourcefile), sourceline, concat(error)
+            from pg_file_settings where concat(sourcefile) !~ '/quorate-postgres/[^/]+/work/(postgresql|base)[.]conf$'
+                or name is null order by seqno""";
     /** It goes by the files, so it needs no reload. A setting that was removed from them is named only in the error. */
     private static final String PENDING = """
-            select distinct s.name from pg_file_settings f join pg_settings s
+            select distinct s.name, s.setting from pg_file_settings f join pg_settings s
                 on lower(s.name) = lower(coalesce(f.name, split_part(f.error, '"', 2)))
-            where f.error is not null and s.context = 'postmaster' order by 1""";
+            where f.error is not null and s.context = 'postmaster'
+                and not (s.name = 'hba_file' and s.setting ~ '/quorate-postgres/')""";
+    private static final String WORK = """
+            , reset_val not in ('off', 'local'),
+                exists (select from pg_stat_activity where wait_event ~* '^wal(write|sync|init.*|insert|bufmapping)$'),
+                upper(current_setting('archive_mode')), concat(last_archived_wal),
+                case when last_failed_time > coalesce(last_archived_time, '-infinity') then last_failed_wal else '' end
+            from pg_settings, pg_stat_archiver where name = 'synchronous_commit'""";
+    /** The functions that pg_rewind calls. */
+    private static final List<String> FUNCTIONS = List.of("pg_ls_dir(text, boolean, boolean)",
+            "pg_stat_file(text, boolean)", "pg_read_binary_file(text)",
+            "pg_read_binary_file(text, bigint, bigint, boolean)");
 
-    /** A line of a configuration file. */
-    private record Line(String name, String value, String file, int number, String error) {
-        /** The values of a node's own file are meant to differ, so only those count that the supervisor uses. */
-        boolean counts(Path ownFiles) {
-            return name != null && value != null && file != null && !Path.of(file).startsWith(ownFiles)
-                    && (!file.endsWith("local.conf") || name.equals("restore_command"));
-        }
+    FileSettings files() throws SQLException {
+        var lines = sql.rows(FILES, row -> new FileSettings.Line(row.getString(1), row.getString(2), row.getString(3),
+                row.getInt(4), row.getString(5)));
+        var running = new TreeMap<String, String>();
+        sql.rows(PENDING, row -> running.put(row.getString(1), row.getString(2)));
+        running.keySet().removeIf(ServerConfig::isFixed);
+        return new FileSettings(lines, running);
+    }
 
-        /** The server ignores a single value that it cannot apply, but all files for any other mistake. */
-        boolean blocksReload() {
-            return error != null && !error.equals("setting could not be applied")
-                    && !error.endsWith("without restarting the server");
-        }
+    /** The values in force of the settings that only a restart changes. */
+    Map<String, String> startSettings() throws SQLException {
+        var values = new TreeMap<String, String>();
+        sql.rows("select lower(name), setting from pg_settings where context = 'postmaster'",
+                row -> values.put(row.getString(1), row.getString(2)));
+        return values;
     }
 
     Session sending(Optional<Upkeep> upkeep) throws SQLException {
@@ -83,22 +98,14 @@ record Queries(Sql sql, int version) {
      *
      * @param limits the values below which the server cannot go on
      */
-    Upkeep upkeep(boolean roleCurrent, Path ownFiles, SortedMap<String, Long> limits) throws SQLException {
-        var lines = sql.rows(FILES, row -> new Line(row.getString(1), row.getString(2), row.getString(3), row.getInt(4),
-                row.getString(5)));
-        var files = new TreeMap<String, String>();
-        lines.stream().filter(line -> line.counts(ownFiles)).forEach(line -> files.put(line.name(), line.value()));
-        String mistake = lines.stream().filter(Line::blocksReload).findFirst().map(line -> line.file() == null
-                ? "this: " + line.error() : line.file() + ":" + line.number()).orElse("");
-        var pending = lines.stream().allMatch(line -> line.error() == null) ? List.<String>of()
-                : sql.rows(PENDING, row -> row.getString(1)).stream().filter(name -> !ServerConfig.isFixed(name))
-                        .toList();
+    Upkeep upkeep(boolean roleCurrent, FileSettings files, SortedMap<String, Long> limits) throws SQLException {
         String below = limits.entrySet().stream().map(limit -> " or current_setting('" + limit.getKey() + "')::int < "
                 + limit.getValue()).collect(Collectors.joining());
         var slots = slots();
-        return sql.row("select false" + below + ", reset_val not in ('off', 'local') from pg_settings"
-                + " where name = 'synchronous_commit'", row -> new Upkeep(slots, roleCurrent, files, mistake, pending,
-                        row.getBoolean(1), row.getBoolean(2)));
+        return sql.row("select false" + below + WORK, row -> new Upkeep(slots, roleCurrent, files.common(),
+                files.mistake(), List.copyOf(files.running().keySet()), row.getBoolean(1), row.getBoolean(2),
+                row.getBoolean(3),
+                new Archiver(Archiver.Mode.valueOf(row.getString(4)), row.getString(5), row.getString(6))));
     }
 
     private List<Upkeep.Slot> slots() throws SQLException {
@@ -121,14 +128,24 @@ record Queries(Sql sql, int version) {
                 + Sql.literal(Resource.ROLE), row -> row.getString(1)).stream().findFirst();
     }
 
+    /** Whether the role has all that {@link #ensureRole} gives it, apart from the password. */
+    boolean roleHasRights() throws SQLException {
+        return !sql.rows("select from pg_roles where rolcanlogin and rolreplication and rolconnlimit < 0"
+                + " and coalesce(rolvaliduntil, 'infinity') = 'infinity'"
+                + " and has_database_privilege(oid, 'postgres', 'connect')" + FUNCTIONS.stream()
+                        .map(function -> " and has_function_privilege(oid, '" + function + "', 'execute')")
+                        .collect(Collectors.joining()) + " and rolname = " + Sql.literal(Resource.ROLE), _ -> 0)
+                        .isEmpty();
+    }
+
     /** The role for streaming, pg_basebackup and pg_rewind. */
     void ensureRole(String verifier) throws SQLException {
         boolean exists = !sql.rows("select from pg_roles where rolname = " + Sql.literal(Resource.ROLE), _ -> 0)
                 .isEmpty();
         sql.run((exists ? "alter" : "create") + " role " + Resource.ROLE + " login replication password "
-                + Sql.literal(verifier) + "; grant execute on function pg_ls_dir(text, boolean, boolean),"
-                + " pg_stat_file(text, boolean), pg_read_binary_file(text),"
-                + " pg_read_binary_file(text, bigint, bigint, boolean) to " + Resource.ROLE);
+                + Sql.literal(verifier) + " connection limit -1 valid until 'infinity'; grant execute on function "
+                + String.join(", ", FUNCTIONS) + " to " + Resource.ROLE + "; grant connect on database postgres to "
+                + Resource.ROLE);
     }
 
     void call(String function, String... arguments) throws SQLException {

@@ -1,6 +1,7 @@
 package org.quorate.postgres.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.quorate.config.postgres.SharedSettings.quoted;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
@@ -32,21 +34,39 @@ final class ServerConfig {
     /** ALTER SYSTEM and pg_basebackup -R write to a file that overrides the cluster's. */
     private static final Pattern OWNED = Pattern.compile("\\s*(primary_conninfo|primary_slot_name"
             + "|synchronous_standby_names|recovery_min_apply_delay)\\b.*", Pattern.CASE_INSENSITIVE);
+    /** A shutdown waits this long for a replica that hangs. A physical WAL sender ignores the settings of its role. */
+    private static final String SENDER_TIMEOUT = "options=--wal_sender_timeout=15s ";
     private static final Pattern STANDBYS = Pattern.compile("(?m)^synchronous_standby_names = '(.*)'$");
 
     private final Resource resource;
     private final Programs programs;
     private final Path file;
-    /** Includes the administrator's file, and is written at each start. */
+    private final ConfigSources sources;
+    /** Has the cluster's defaults around the administrator's settings. */
     private final Path base;
     /** The server's {@code hba_file}, once that was looked up. */
     private Optional<Path> hba = Optional.empty();
+    /** The addresses from which the role is to be admitted, and the rules of cluster.conf. */
+    private List<String> admitted = List.of();
+    private List<String> rules = List.of();
+    /** Why those could not be written the last time; else empty. */
+    private String hbaFailure = "";
 
     ServerConfig(Resource resource, Programs programs) {
         this.resource = resource;
         this.programs = programs;
         file = resource.work().resolve("postgresql.conf");
         base = resource.work().resolve("base.conf");
+        sources = new ConfigSources(resource);
+    }
+
+    ConfigSources sources() {
+        return sources;
+    }
+
+    /** Whether cluster.conf must not have this setting. */
+    static boolean isReserved(String name) {
+        return isFixed(name) || OWNED.matcher(name).matches() || name.matches("include.*|hba_file|port");
     }
 
     /** Whether the cluster's value holds whatever the files say. */
@@ -73,30 +93,37 @@ final class ServerConfig {
      * @param limits the values that it needs at least
      */
     List<String> prepare(int version, SortedMap<String, Long> limits) throws IOException {
-        if (!Files.isRegularFile(resource.config())) {
+        if (!Files.isRegularFile(resource.config()) && !sources.usesCopiedSettings()) {
             throw new IOException("cannot find postgresql.conf for " + resource.data() + "; set config_file");
         }
         var own = read(version, Stream.concat(Stream.of("listen_addresses", "wal_keep_size", "hba_file",
                 "restore_command"), limits.keySet().stream()).toList());
-        TextFiles.write(base, defaults() + "include " + quoted(resource.config().toString()) + "\n"
-                + (own.get("listen_addresses").equals("localhost") ? "listen_addresses = '*'\n" : "")
-                + (own.get("wal_keep_size").equals("0") ? "wal_keep_size = 1GB\n" : "")
-                // A shutdown waits this long for a replica that hangs.
-                + "wal_sender_timeout = 15s\n");
+        Files.deleteIfExists(base);
+        writeBase(own);
         useRestoreCommand(own.get("restore_command"));
         hba = Optional.of(Path.of(own.get("hba_file")));
+        writeHba(version);
         var settings = new ArrayList<>(FIXED);
+        sources.hbaCopy().ifPresent(copy -> settings.add("hba_file=" + copy));
         settings.add("restore_command=sh " + shellWord(restoreScript().toString()).replace("%", "%%") + " %f %p %r");
         limits.entrySet().stream().filter(limit -> Long.parseLong(own.get(limit.getKey())) < limit.getValue())
                 .forEach(limit -> settings.add(limit.getKey() + "=" + limit.getValue()));
         return command(version, entry(), settings.stream().flatMap(setting -> Stream.of("-c", setting)));
     }
 
-    /** They precede the administrator's file, so its values win. Slots may take half of the room that is left. */
-    private String defaults() {
-        long freeMib = resource.data().resolve("pg_wal").toFile().getUsableSpace() >> 20;
-        return "max_slot_wal_keep_size = " + Math.min(freeMib / 2, Integer.MAX_VALUE)
-                + "MB\nwal_retrieve_retry_interval = 1s\n";
+    /**
+     * Writes the defaults that the administrator's settings leave room for, and returns whether they have changed.
+     * Slots may take half of the room that was left at the start.
+     */
+    boolean writeBase(Map<String, String> own) throws IOException {
+        String bound = TextFiles.read(base).lines().findFirst().orElseGet(() -> "max_slot_wal_keep_size = "
+                + Math.min(resource.data().resolve("pg_wal").toFile().getUsableSpace() >> 21, Integer.MAX_VALUE)
+                + "MB");
+        return TextFiles.update(base, bound + "\nwal_retrieve_retry_interval = 1s\n"
+                + ConfigSources.include(sources.chosen())
+                + (own.getOrDefault("listen_addresses", "localhost").equals("localhost") ? "listen_addresses = '*'\n"
+                        : "")
+                + (own.getOrDefault("wal_keep_size", "0").matches("0\\D*") ? "wal_keep_size = 1GB\n" : ""));
     }
 
     private List<String> command(int version, Path config, Stream<String> more) throws IOException {
@@ -108,7 +135,7 @@ final class ServerConfig {
     Map<String, String> read(int version, List<String> names) throws IOException {
         var processes = new LinkedHashMap<String, Process>();
         for (String name : names) {
-            processes.put(name, programs.begin(command(version, resource.config(), Stream.of("-C", name))
+            processes.put(name, programs.begin(command(version, sources.chosen(), Stream.of("-C", name))
                     .toArray(String[]::new)));
         }
         var values = new HashMap<String, String>();
@@ -118,13 +145,66 @@ final class ServerConfig {
         return values;
     }
 
-    /** Returns whether the server must read its files again. */
-    boolean admitRole(int version, List<String> sources) throws IOException {
-        if (hba.isEmpty()) {
-            hba = Optional.of(Path.of(read(version, List.of("hba_file")).get("hba_file")));
+    boolean isReadable(int version) {
+        try {
+            return !read(version, List.of("port")).isEmpty();
+        } catch (IOException _) {
+            return false;
         }
+    }
+
+    /** The administrator's pg_hba.conf. */
+    Path hbaFile(int version) throws IOException {
+        if (hba.isEmpty()) {
+            // A new supervisor may find files that have a mistake.
+            var file = isReadable(version) ? sources.chosen() : resource.data().resolve(ValidCopy.SETTINGS);
+            hba = Optional.of(Path.of(programs.output(command(version, file, Stream.of("-C", "hba_file"))
+                    .toArray(String[]::new))));
+        }
+        return hba.get();
+    }
+
+    /** Sets what {@link #writeHba} writes. */
+    void admit(List<String> addresses, List<String> sharedRules) {
+        admitted = addresses;
+        rules = sharedRules;
+    }
+
+    /**
+     * Returns whether the server must read its files again. One that cannot be written may admit the nodes as it is.
+     */
+    boolean writeHba(int version) {
         // With TLS in the options of the connection, the role is admitted with nothing less.
-        return HbaFile.update(hba.get(), sources, resource.connection().matches(".*sslmode *= *'?(require|verify).*"));
+        boolean tls = resource.connection().matches(".*sslmode *= *'?(require|verify).*");
+        boolean changed = false;
+        try {
+            for (var copy : sources.hbaCopy().stream().toList()) {
+                changed = HbaFile.update(copy, admitted, tls, Optional.empty());
+            }
+            changed |= HbaFile.update(hbaFile(version), admitted, tls, Optional.of(rules));
+            hbaFailure = "";
+        } catch (IOException failure) {
+            if (!Failures.describe(failure).equals(hbaFailure)) {
+                hbaFailure = Failures.describe(failure);
+                Log.write("cannot write the cluster's lines into pg_hba.conf: " + hbaFailure);
+            }
+        }
+        return changed;
+    }
+
+    /** Why the rules of cluster.conf are not in force; else empty. */
+    String rulesFault() {
+        return rules.isEmpty() || hbaFailure.isEmpty() ? "" : "pg_hba.conf lacks the rules of cluster.conf: "
+                + hbaFailure;
+    }
+
+    /** Gives valid rules to a server that was started with their copy. Returns whether it must read them again. */
+    boolean refreshHbaCopy(int version, String text) throws IOException {
+        if (sources.hbaCopy().isEmpty() || !TextFiles.update(sources.hbaCopy().get(), text)) {
+            return false;
+        }
+        writeHba(version);
+        return true;
     }
 
     private Path restoreScript() {
@@ -136,8 +216,8 @@ final class ServerConfig {
      * {@link Wiring.Archive} allows. Every failure counts as a missing file, so that the command can be killed.
      */
     void useRestoreCommand(String command) throws IOException {
-        update(resource.work().resolve("restore.command"), command);
-        update(restoreScript(), """
+        TextFiles.update(resource.work().resolve("restore.command"), command);
+        TextFiles.update(restoreScript(), """
                 work=${0%/*}
                 read -r allowed < "$work/archive" && [ -s "$work/restore.command" ] || exit 1
                 case $allowed:$1 in
@@ -155,10 +235,11 @@ final class ServerConfig {
 
     /** Writes the settings, and returns whether the server must read its files again. */
     boolean write(Wiring wiring, String self) throws IOException {
-        update(resource.work().resolve("archive"), wiring.archive() + "\n");
+        TextFiles.update(resource.work().resolve("archive"), wiring.archive() + "\n");
         var lines = new ArrayList<>(List.of("include 'base.conf'",
-                "primary_conninfo = " + quoted(wiring.upstream().map(upstream -> resource.address(upstream.node(),
-                        upstream.port(), self) + (upstream.mustBePrimary() ? " target_session_attrs=primary" : ""))
+                "primary_conninfo = " + quoted(wiring.upstream().map(upstream -> SENDER_TIMEOUT
+                        + resource.address(upstream.node(), upstream.port(), self)
+                        + (upstream.mustBePrimary() ? " target_session_attrs=primary" : ""))
                         .orElse("")),
                 "primary_slot_name = " + quoted(wiring.upstream().map(Wiring.Upstream::slot).orElse("")),
                 "synchronous_standby_names = " + quoted(wiring.standbys().text())));
@@ -174,12 +255,12 @@ final class ServerConfig {
             lines.addAll(List.of("max_standby_streaming_delay = 0", "max_standby_archive_delay = 0",
                     "recovery_min_apply_delay = 0"));
         }
-        boolean changed = update(file, String.join("\n", lines) + "\n");
+        boolean changed = TextFiles.update(file, String.join("\n", lines) + "\n");
         return removeOverrides() || changed;
     }
 
     private boolean removeOverrides() throws IOException {
-        var automatic = resource.data().resolve("postgresql.auto.conf");
+        var automatic = resource.data().resolve(ConfigSources.AUTOMATIC);
         var lines = Files.exists(automatic) ? Files.readAllLines(automatic, ISO_8859_1) : List.<String>of();
         if (lines.stream().noneMatch(OWNED.asMatchPredicate())) {
             return false;
@@ -188,18 +269,6 @@ final class ServerConfig {
         AtomicFile.write(automatic, lines.stream().filter(OWNED.asMatchPredicate().negate()).map(line -> line + "\n")
                 .collect(Collectors.joining()).getBytes(ISO_8859_1), 0600);
         return true;
-    }
-
-    private static boolean update(Path file, String text) throws IOException {
-        if (Files.exists(file) && TextFiles.read(file).equals(text)) {
-            return false;
-        }
-        TextFiles.write(file, text);
-        return true;
-    }
-
-    private static String quoted(String value) {
-        return "'" + value.replaceAll("['\\\\]", "$0$0").replace("\n", " ") + "'";
     }
 
     private static String shellWord(String word) {

@@ -43,11 +43,18 @@ final class Sessions {
     private Optional<Password> accepted = Optional.empty();
     /** It is read once in a check, and again after an order. */
     private Optional<Upkeep> upkeep = Optional.empty();
+    /** The files as they were read with it. */
+    private FileSettings files = new FileSettings(List.of(), new TreeMap<>());
     private volatile Server.Checkpoints checkpoints = Server.Checkpoints.NONE;
 
     /** Something to do over the connection. */
     interface Order {
         void give(Queries queries) throws SQLException;
+    }
+
+    /** Something to find out over it. */
+    interface Question<T> {
+        T ask(Queries queries) throws SQLException;
     }
 
     Sessions(Resource resource, DataDirectory directory) {
@@ -77,9 +84,12 @@ final class Sessions {
             if (check && upkeep.isEmpty()) {
                 accepted = queries.get().verifier().map(Credential::kindOf);
                 boolean current = wanted.isEmpty()
-                        || given.equals(wanted) && accepted.equals(wanted.map(Credential::kind));
-                upkeep = Optional.of(queries.get().upkeep(current, resource.work().getParent(),
-                        primary ? new TreeMap<>() : directory.controlFile().limits()));
+                        || given.equals(wanted) && accepted.equals(wanted.map(Credential::kind))
+                                && queries.get().roleHasRights();
+                files = queries.get().files();
+                upkeep = Optional.of(queries.get().upkeep(current, files,
+                        primary ? new TreeMap<>() : directory.controlFile().limits()))
+                        .map(read -> ValidCopy.isIn(resource.data()) ? read.withoutMistake() : read);
             }
             var session = primary ? queries.get().sending(upkeep)
                     : new Session(0, Standbys.BLOCKED, List.of(), replay(queries.get(), wake), upkeep);
@@ -107,8 +117,20 @@ final class Sessions {
     }
 
     private Sql connect(Postmaster postmaster, Duration limit) throws SQLException {
-        return new Sql(postmaster.socket().orElseThrow(() ->
-                new SQLException("unix_socket_directories must begin with a directory")), resource.user(), limit);
+        return new Sql(postmaster, resource.user(), limit);
+    }
+
+    /** Opens another connection, and closes it. For any thread. */
+    void logInAgain(Postmaster postmaster) throws IOException {
+        try {
+            connect(postmaster, LIMIT).close();
+        } catch (SQLException failure) {
+            throw new IOException(Failures.describe(failure), failure);
+        }
+    }
+
+    FileSettings files() {
+        return files;
     }
 
     /**
@@ -134,8 +156,15 @@ final class Sessions {
 
     void give(Order order) throws IOException {
         forgetUpkeep();
+        ask(all -> {
+            order.give(all);
+            return true;
+        });
+    }
+
+    <T> T ask(Question<T> question) throws IOException {
         try {
-            order.give(queries.orElseThrow(() -> new SQLException("the supervisor has no connection")));
+            return question.ask(queries.orElseThrow(() -> new SQLException("the supervisor has no connection")));
         } catch (SQLException failure) {
             throw new IOException(Failures.describe(failure), failure);
         }

@@ -1,6 +1,5 @@
 package org.quorate.postgres.server;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,8 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.postgresql.Driver;
+import org.postgresql.jdbcurlresolver.PgPassParser;
 import org.quorate.postgres.host.Log;
 
 /** A superuser's connection to the local server. Its commits wait for no replica, and nothing of it is logged. */
@@ -20,7 +22,8 @@ final class Sql implements AutoCloseable {
             set default_transaction_isolation = 'read committed'; set statement_timeout = 0;
             set idle_session_timeout = 0; set log_statement = none; set log_min_duration_statement = -1;
             set log_min_duration_sample = -1; set log_transaction_sample_rate = 0; set log_duration = off;
-            set log_min_error_statement = panic; set pg_stat_statements.track_utility = off; set jit = off""";
+            set log_min_error_statement = panic; set pg_stat_statements.track_utility = off; set jit = off;
+            select set_config(name, '0', false) from pg_settings where name = 'transaction_timeout'""";
 
     private final Connection connection;
 
@@ -30,12 +33,18 @@ final class Sql implements AutoCloseable {
     }
 
     /** With a limit of zero, a statement may take for ever. */
-    Sql(Path socket, String user, Duration limit) throws SQLException {
+    Sql(Postmaster server, String user, Duration limit) throws SQLException {
+        var socket = server.socket().orElseThrow(() ->
+                new SQLException("unix_socket_directories must begin with a directory"));
         var properties = new Properties();
         properties.putAll(Map.of("user", user, "socketFactory", UnixSockets.class.getName(),
                 "socketFactoryArg", socket.toString(), "sslmode", "disable", "gssEncMode", "disable",
                 "socketTimeout", Long.toString(limit.toSeconds()), "preferQueryMode", "simple",
                 "ApplicationName", "quorate_supervisor", "assumeMinServerVersion", "15"));
+        // psql looks for these names in ~/.pgpass, and the driver only for the address below.
+        Stream.of(socket.getParent().toString(), "localhost")
+                .map(host -> PgPassParser.getPassword(host, Integer.toString(server.port()), "postgres", user))
+                .filter(Objects::nonNull).findFirst().ifPresent(password -> properties.put("password", password));
         connection = new Driver().connect("jdbc:postgresql://127.0.0.1/postgres", properties);
         try {
             run(SETTINGS);

@@ -26,7 +26,7 @@ import org.quorate.time.Moment;
 /** Moments that the simulation meets only in one of a thousand seeds. */
 class InstanceTest {
     private static final Options OPTIONS = new Options("data", "log", Options.Synchronous.ON, Duration.ofSeconds(30),
-            List.of(), List.of(), 1000);
+            List.of(), List.of(), 1000, Duration.ZERO);
     private static final Call CHECK = new Call(Call.Action.STATUS, "", 2, Moment.START);
 
     /** Node a, on timeline 1, in a cluster whose record of generation 2 names it and no member. */

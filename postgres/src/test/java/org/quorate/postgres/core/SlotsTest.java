@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Control;
@@ -43,7 +44,7 @@ class SlotsTest {
         quorate_a:0           | LOGICAL 1         | false | -         | it decodes on the replica
         quorate_a:0 +failover | FAILOVER 1        | true  | drop      | it would be in the way of the copy
         quorate_a:0 +failover | SYNCED 1          | true  | -         | PostgreSQL keeps it up to date
-        quorate_a:0           | SYNCED 1          | true  | drop      | nothing keeps it up to date
+        quorate_a:0           | SYNCED 1          | true  | -         | only PostgreSQL can drop it
         ''                    | PHYSICAL 1        | true  | -         | the primary has not said what it has
         """)
     void aReplicaKeepsTheSlotsOfThePrimary(String list, String slot, boolean known, String steps, String because) {
@@ -55,7 +56,8 @@ class SlotsTest {
         }
         var round = round(list, known ? List.of("s") : List.of());
 
-        Slots.tendReplica(round, new Upkeep(slots, true, new TreeMap<>(), "", List.of(), false, true));
+        Slots.tendReplica(round, new Upkeep(slots, true, new TreeMap<>(), "", List.of(), false, true, false,
+                Archiver.OFF));
 
         assertThat(round.steps().stream().flatMap(SlotsTest::words).findAny().orElse("-")).isEqualTo(steps);
     }
@@ -77,7 +79,8 @@ class SlotsTest {
                 0, known);
         var server = new Server(Server.Phase.STANDBY, true, false, 5432, Wiring.DETACHED,
                 new Server.Helpers(Server.Receiver.STREAMING, 0, 5 * STEP), Server.Checkpoints.NONE, Optional.empty());
-        return new Round(new Options("", "", Options.Synchronous.ON, Duration.ZERO, List.of(), List.of(), 0),
+        return new Round(new Options("", "", Options.Synchronous.ON, Duration.ZERO, List.of(), List.of(), 0,
+                        Duration.ZERO),
                 new Call(Call.Action.STATUS, "", 2, Moment.START),
                 new Facts(Optional.of(view), data, server, Job.NONE, Optional.empty()), Moment.START);
     }

@@ -1,5 +1,6 @@
 package org.quorate.postgres.simulation;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -13,12 +14,14 @@ import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Facts;
 import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.LoginReport;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
 
@@ -144,7 +147,9 @@ final class Machine {
                 knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
                         running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
                 running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
-                Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty())), job, source);
+                Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty())), job, source,
+                new Trials("", "", LoginReport.NONE, server.flatMap(running -> running.stalledSince)
+                        .map(since -> since.until(world.now)).orElse(Duration.ZERO)), Optional.empty());
     }
 
     /** Returns whether another step may follow at once. */
@@ -212,7 +217,9 @@ final class Machine {
             case Step.Await(boolean cluster) -> view = cluster ? Optional.of(world.view(name)) : view;
             case Step.Answer answer -> end(answer.result());
             case Step.Say _, Step.EnsureRole _, Step.CreateSlot _, Step.AdvanceSlot _, Step.DropSlot _,
-                    Step.RememberSlots _ -> { }
+                    Step.RememberSlots _, Step.EndForeignSenders _ -> { }
+            case Step.StoreArchive _, Step.MarkWal _, Step.FetchWal _, Step.SkipIfArchived _ ->
+                    throw new AssertionError("this model has no archive");
         }
         return true;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Server;
@@ -13,6 +14,7 @@ import org.quorate.postgres.core.fact.Session;
 import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Upkeep;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.time.Moment;
 
 /**
  * A PostgreSQL server from its launch to its end. Each of its processes takes up a new setting at its own pace, and
@@ -29,6 +31,8 @@ final class ModelServer {
     boolean promotedByHand;
     /** Whether it lacks the cluster's settings. */
     boolean startedByHand;
+    /** Since when its disk has taken no writes. */
+    Optional<Moment> stalledSince = Optional.empty();
     int checkpointsDue;
     Server.Checkpoints checkpoints = Server.Checkpoints.NONE;
 
@@ -69,7 +73,8 @@ final class ModelServer {
     }
 
     void tick() {
-        if (frozen) {
+        stalledSince = stalledSince.filter(_ -> !world.chance(0.003));
+        if (frozen || stalledSince.isPresent() && phase == Phase.PRIMARY) {
             return;
         }
         switch (phase) {
@@ -246,7 +251,8 @@ final class ModelServer {
     }
 
     Optional<Session> session(boolean check) {
-        var upkeep = Optional.of(new Upkeep(List.of(), true, new TreeMap<>(), "", List.of(), false, true))
+        var upkeep = Optional.of(new Upkeep(List.of(), true, new TreeMap<>(), "", List.of(), false, true, false,
+                        Archiver.OFF))
                 .filter(_ -> check);
         if (frozen || machine.lockedOut || phase != Phase.PRIMARY && phase != Phase.STANDBY) {
             return Optional.empty();

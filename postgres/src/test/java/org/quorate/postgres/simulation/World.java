@@ -54,7 +54,7 @@ final class World {
         var modes = List.of(Options.Synchronous.ON, Options.Synchronous.ON, Options.Synchronous.STRICT);
         Supplier<List<String>> last = () -> names.size() > 2 && chance(0.15) ? List.of(names.getLast()) : List.of();
         options = new Options("data", "log", modes.get(random.nextInt(modes.size())), Duration.ofSeconds(30),
-                last.get(), last.get(), 1000);
+                last.get(), last.get(), 1000, Duration.ofSeconds(12));
         shared = new ClusterView("", true, names, names, PrimaryRecord.NONE, List.of());
         names.forEach(name -> machines.add(new Machine(this, name)));
         var first = new Wal();
@@ -116,7 +116,7 @@ final class World {
     }
 
     private void strike(Machine machine) {
-        int fault = random.nextInt(14);
+        int fault = random.nextInt(15);
         trace("FAULT " + fault + " on " + machine.name);
         switch (fault) {
             case 0 -> cutPower(machine);
@@ -135,6 +135,7 @@ final class World {
                 backup = Optional.of(primary.disk.backup());
                 primary.disk.wal.ifPresent(wal -> wal.oldest = wal.endOf(Math.max(0, wal.entries.size() - 30)));
             });
+            case 13 -> machine.server.ifPresent(server -> server.stalledSince = Optional.of(now));
             default -> replaceData(machine);
         }
     }

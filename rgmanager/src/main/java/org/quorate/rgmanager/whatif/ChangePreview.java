@@ -46,7 +46,7 @@ public final class ChangePreview {
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
     private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
-    private final SequencedSet<String> strays = new LinkedHashSet<>();
+    private final SequencedSet<String> risks = new LinkedHashSet<>();
     private boolean fails;
     /** How the start of a rehearsal has differed from the real records. */
     private Optional<String> falseStart = Optional.empty();
@@ -106,12 +106,13 @@ public final class ChangePreview {
         if (preview.falseStart.isPresent()) {
             return Preview.unknown(preview.falseStart.get() + "; try again when the cluster has settled");
         }
+        preview.risks.addAll(RiskySwitchovers.in(runs, running, state));
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
                 runs.getFirst().ofAbandoned(preview.state)).toList(), List.copyOf(preview.remarks), "",
                 List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed),
-                List.copyOf(preview.strays));
+                List.copyOf(preview.risks));
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -181,7 +182,7 @@ public final class ChangePreview {
         end.sightings().filter(seen -> !known.contains(seen) && !seen.is(Sighting.Kind.START_FAILED)).forEach(seen -> {
             boolean blocks = (seen.kind().isStray() || seen.is(Sighting.Kind.HUNG))
                     && !idle.contains(seen.service()) && !cluster.isHandsOff(seen.node());
-            (blocks ? strays : remarks).add(seen.words(next.nameOf(seen.node()))
+            (blocks ? risks : remarks).add(seen.words(next.nameOf(seen.node()))
                     + (blocks && seen.kind().isStray() ? "; stop or unmount it there first" : ""));
         });
     }

@@ -73,7 +73,8 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
             runs.add(new RehearsedChanges(running, _ -> causes, failures, before, state.sightings().toList(), cluster));
         }
         return new Preview(List.of(votes), running.declared().stream()
-                .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "");
+                .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "",
+                List.of(), false, List.of(), RiskySwitchovers.in(runs, running, state));
     }
 
     static List<Integer> ids(List<String> names, ServiceConfiguration by) {

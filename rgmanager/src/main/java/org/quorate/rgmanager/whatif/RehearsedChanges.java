@@ -73,6 +73,11 @@ final class RehearsedChanges {
         return (now.has(unit) ? now : old).replicated().serviceOf(unit);
     }
 
+    /** Its owner at the beginning; empty for none. */
+    String formerOwnerOf(ServiceName service) {
+        return before.getOrDefault(service, ABSENT).owner();
+    }
+
     /** Its owner at the end; empty for none. */
     String ownerOf(ServiceName service) {
         return after.getOrDefault(service, ABSENT).owner();

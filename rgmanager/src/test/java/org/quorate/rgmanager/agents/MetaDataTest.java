@@ -47,7 +47,8 @@ class MetaDataTest {
                      shutdown_wait, service_name <service%name
         postgres   | name PU, data UR, config_file, synchronous =on, user =postgres, bindir, \
                      secret_file =/etc/cluster/authkey, shutdown_wait =30, wal_directory, connection, \
-                     clone_command, never_primary, never_synchronous, max_lag =16, role_port =0
+                     clone_command, never_primary, never_synchronous, max_lag =16, role_port =0, stall_timeout =120, \
+                     settings C, hba C
         postgres-8 | name P, config_file =/var/lib/pgsql/data/postgresql.conf, postmaster_user =postgres, \
                      postmaster_options =-D /var/lib/pgsql/data, startup_wait =10, service_name <service%name, \
                      shutdown_wait

@@ -48,7 +48,7 @@ class ProbedDraftTest {
         var preview = preview(started(), OLD + NEW.formatted(autostart), "service:b", probes);
 
         assertThat(preview.services().getLast().why()).contains(words);
-        assertThat(preview.strays()).hasSize(obstacle == null ? 0 : 1).allMatch(line -> line.contains(obstacle));
+        assertThat(preview.risks()).hasSize(obstacle == null ? 0 : 1).allMatch(line -> line.contains(obstacle));
     }
 
     @ParameterizedTest
@@ -56,7 +56,7 @@ class ProbedDraftTest {
     void aNewDiskOfARunningServiceMayBeMountedOnlyOnItsNode(String node, int obstacles) {
         var preview = preview(started(), OLD.replace("<script", DISK + "<script"), "service:a", node + " fs:disk 0");
 
-        assertThat(preview.strays()).hasSize(obstacles);
+        assertThat(preview.risks()).hasSize(obstacles);
     }
 
     @Test

@@ -277,21 +277,17 @@ class PostgresFaultsTest extends OnPostgresNodes {
         cluster.checkUntil(() -> a.attribute("findings").equals("attention differs=shared_buffers,synchronous_commit"));
         assertThat(a.note()).contains("synchronous_commit is off");
         assertThat(b.attribute("findings")).isEqualTo("restart=shared_buffers differs=shared_buffers,work_mem");
-
-        b.configure("work_mem = = 2MB");
-        cluster.checkUntil(() -> b.score() < 0);
-        cluster.check();
-        assertThat(b.note()).contains("correct " + b.root + "/postgresql.conf:");
     }
 
     @Test
-    void aPrimaryWithAMistakeInItsConfigurationSaysSoAndGoesOnOnceThatIsCorrected() throws IOException {
+    void aPrimaryWithAMistakeInItsConfigurationSaysSoAndGoesOn() throws IOException {
         create(2, "on").form();
         a.configure("work_mem = = 2MB");
         b.cutPower();
 
         cluster.check();
-        assertThat(a.note()).contains("the server ignores changes of its settings");
+        assertThat(a.note()).contains("correct its configuration", a.root + "/postgresql.conf");
+        a.sql("insert into t values (0)");
 
         cluster.sh("sed -i /work_mem/d " + a.root + "/postgresql.conf; rm " + a.data + "/standby.signal");
         cluster.check();

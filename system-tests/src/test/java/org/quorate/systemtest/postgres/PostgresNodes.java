@@ -311,7 +311,8 @@ final class PostgresNodes implements AutoCloseable {
 
         /** The value of one of the resource's attributes, such as {@code lag}. */
         String attribute(String prefix) {
-            return values.getOrDefault(new Key(name, prefix + "-db", false), "");
+            return values.getOrDefault(new Key(name, prefix + "-db", false),
+                    values.getOrDefault(new Key(name, "postgres-db-" + prefix, false), ""));
         }
 
         String note() {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Violations;
@@ -20,8 +21,13 @@ final class Commits implements AutoCloseable {
     private record Commit(String number, long nanos) {}
 
     Commits(Nodes nodes) throws IOException {
+        this(nodes, Nodes.ADDRESS);
+    }
+
+    /** For a client that tries each of these addresses. */
+    Commits(Nodes nodes, String... addresses) throws IOException {
         this.nodes = nodes;
-        loop = nodes.site().client().start(Site.java(CommitLoop.class, Nodes.ADDRESS).toArray(String[]::new));
+        loop = nodes.site().client().start(Site.java(CommitLoop.class, addresses).toArray(String[]::new));
         Thread.ofPlatform().daemon().name("commits").start(() -> loop.inputReader().lines()
                 .map(line -> line.split(" "))
                 .forEach(words -> acknowledged.add(new Commit(words[0], Long.parseLong(words[1])))));
@@ -43,9 +49,14 @@ final class Commits implements AutoCloseable {
 
     /** Asks the primary, at the service's address. */
     void assertNoneLost() {
+        assertAllIn(() -> nodes.site().client().run(Duration.ofSeconds(30), "psql", "-XAt", "-h", Nodes.ADDRESS, "-U",
+                "postgres", "-c", "table t").text());
+    }
+
+    /** Compares the commits up to now with the rows of a table that is read afterwards. */
+    void assertAllIn(Supplier<String> table) {
         var numbers = acknowledged.stream().map(Commit::number).toList();
-        var rows = nodes.site().client().run(Duration.ofSeconds(30), "psql", "-XAt", "-h", Nodes.ADDRESS, "-U",
-                "postgres", "-c", "table t").text().lines().collect(Collectors.toSet());
+        var rows = table.get().lines().collect(Collectors.toSet());
         assertThat(numbers).isNotEmpty();
         var lost = numbers.stream().filter(number -> !rows.contains(number)).toList();
         Violations.assertNone(lost.isEmpty() ? List.of() : List.of("acknowledged commits are lost: " + lost));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.quorate.demo.site.Blade;
@@ -112,6 +113,16 @@ final class Nodes implements AutoCloseable {
         var holders = ALL.stream().filter(node -> sh(node, "ip -o address").contains(ADDRESS + "/")).toList();
         assertThat(holders).hasSize(1);
         return holders.getFirst();
+    }
+
+    /** Waits until the output of {@code quorate check} has these words. */
+    void awaitCheck(int node, String words) {
+        var last = new AtomicReference<>("");
+        try {
+            await(words, () -> last.updateAndGet(_ -> run(node, "quorate check -t 20").out()).contains(words));
+        } catch (AssertionError late) {
+            throw new AssertionError(last.get(), late);
+        }
     }
 
     void await(String what, Callable<Boolean> condition) {

@@ -69,6 +69,30 @@ class PostgresRecipeTest {
 
     @Test
     @Tag("nightly")
+    @Tag("dba")
+    void aCommandPromotesAStaleReplicaAfterItsPreview(@TempDir Path folder) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = new Nodes(folder, "postgres-forced")) {
+            PostgresRecipe.setUp(nodes);
+            List.of(2, 3).forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager stop"));
+            PostgresRecipe.sql(nodes, 1, "insert into t values (1)");
+            nodes.blade(1).powerOff();
+            List.of(2, 3).forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager start"));
+            nodes.await("a replica that waits", () -> Nodes.shows(nodes.clustat(), 3, "replica.*may lack"));
+
+            var preview = nodes.run(2, "quorate postgres promote db node3");
+            assertThat(preview.status()).isEqualTo(4);
+            assertThat(preview.out()).contains("waiting for node1", "the commits that node3 lacks are lost");
+            nodes.sh(2, "quorate postgres promote db node3 --force");
+
+            nodes.blade(1).powerOn();
+            assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(3);
+            assertThat(PostgresRecipe.sql(nodes, 1, "table t")).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("nightly")
     void losesNoCommitWhenReplicasOrAllNodesGoTogether(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-together")) {

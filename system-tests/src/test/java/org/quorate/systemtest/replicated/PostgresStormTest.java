@@ -6,6 +6,7 @@ import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
@@ -18,9 +19,10 @@ import org.quorate.systemtest.kit.Together;
 import org.quorate.systemtest.kit.Violations;
 
 /**
- * Random faults and routine commands on three nodes, under pgbench and with an archive. No acknowledged commit is lost,
- * there are never two primaries, and a primary and two replicas come back each time without a person.
- * {@code -Dquorate.strikes} and {@code -Dquorate.seed} set their number and seed.
+ * Random faults, routine commands and a careless DBA on three nodes, under pgbench and with an archive. No acknowledged
+ * commit is lost, there are never two primaries, and a primary and two replicas come back each time without a person.
+ * At the end, the first backup and the archive have every commit. {@code -Dquorate.strikes} and {@code -Dquorate.seed}
+ * set their number and seed.
  */
 @Tag("installed")
 @Tag("nightly")
@@ -28,20 +30,18 @@ import org.quorate.systemtest.kit.Violations;
 class PostgresStormTest {
     private static final String POSTMASTER = "$(head -n 1 " + DATA + "/postmaster.pid)";
     private static final String SUPERVISOR = "$(cat /run/quorate-postgres/main/supervisor)";
-    private static final String ARCHIVE = """
-            archive_mode = on
-            archive_command = 'f=/srv/shared/wal/%f; gzip -1 < %p > $f.new && mv $f.new $f'
-            restore_command = 'sleep 0.1; test -e /srv/shared/wal/%f && gunzip < /srv/shared/wal/%f > %p'""";
 
     private final int strikes = Integer.getInteger("quorate.strikes", 16);
     private final long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
     private final Random random = new Random(seed);
     private Nodes nodes;
+    private CarelessDba dba;
 
     private enum Strike {
         POWER_CUT, POWER_CUT_OF_ALL, BACKEND_KILLED, POSTMASTER_KILLED, POSTMASTER_FROZEN, SUPERVISOR_KILLED,
         SUPERVISOR_FROZEN, RGMANAGER_KILLED, SWITCHOVER, SWITCHOVER_WITHOUT_SUPERVISOR, RESTART, RESTART_OF_ALL,
-        ROLLING_RESTART, CLONE, FIREWALL, MAINTENANCE
+        ROLLING_RESTART, CLONE, FIREWALL, MAINTENANCE, MISTYPED_FILES, TEMPLATED_RULES, CHANGED_ROLE, BROKEN_ARCHIVE,
+        RESTART_BY_HAND, PROMOTION_BY_HAND
     }
 
     @Test
@@ -51,9 +51,10 @@ class PostgresStormTest {
         try (var started = new Nodes(folder, "postgres-storm")) {
             nodes = started;
             nodes.awaitBoot();
-            nodes.sh(1, "install -d -o postgres /srv/shared/wal");
-            Nodes.ALL.forEach(node -> nodes.write(node, "/etc/postgresql/15/main/conf.d/archive.conf", ARCHIVE));
+            dba = new CarelessDba(nodes);
+            dba.setUpArchive();
             PostgresRecipe.setUp(nodes);
+            dba.backUp();
             String pgbench = "env PGDATABASE=postgres pgbench -h " + Nodes.ADDRESS + " -U postgres";
             nodes.sh(1, pgbench + " -iq -s 2");
             var client = nodes.site().client();
@@ -68,6 +69,7 @@ class PostgresStormTest {
                     strike(count, commits);
                     Violations.assertNone(looks.stream().filter(look -> !look.equals("one")).toList());
                 }
+                commits.assertAllIn(() -> dba.restoredRows(nodes.awaitReplicas(SYNCHRONOUS)));
             } finally {
                 Stream.of(load, watch).flatMap(one -> Stream.concat(one.descendants(), Stream.of(one.toHandle())))
                         .toList().forEach(ProcessHandle::destroy);
@@ -84,7 +86,7 @@ class PostgresStormTest {
         var strike = Strike.values()[random.nextInt(Strike.values().length)];
         System.out.println(count + ": " + strike + " on node" + node + ", primary node" + primary);
         var pause = commits.pauseDuring(() -> {
-            inflict(strike, node, replica);
+            inflict(strike, node, primary, replica);
             nodes.await("all servers", () -> Nodes.ALL.stream().allMatch(one -> nodes.run(one, "pg_isready -t 1")
                     .status() == 0));
             nodes.awaitReplicas(SYNCHRONOUS);
@@ -94,15 +96,17 @@ class PostgresStormTest {
     }
 
     /** Returns once the fault has taken effect, and is over. */
-    private void inflict(Strike strike, int node, int replica) {
+    private void inflict(Strike strike, int node, int primary, int replica) {
         switch (strike) {
-            case POWER_CUT -> {
-                nodes.blade(node).powerOff();
-                // fenced switches off a node that it has found off, even one that has begun to boot since.
-                nodes.await("the fencing", () -> nodes.run(node % 3 + 1, "fence_tool ls").out()
-                        .contains("member count  2\nvictim count  0\n"));
-                nodes.blade(node).powerOn();
-            }
+            case POWER_CUT -> cutPower(node);
+            case MISTYPED_FILES -> dba.mistypeDuring(List.of("log_min_duration = 500", "work_mem = 64mb",
+                    "shared_preload_libraries = 'typo'").get(random.nextInt(3)), () -> cutPower(primary));
+            case BROKEN_ARCHIVE -> dba.breakArchiveDuring(primary, random.nextBoolean() ? () -> cutPower(primary)
+                    : () -> nodes.sh(node, "quorate service move db node" + replica));
+            case TEMPLATED_RULES -> cutPowerOnceWell(dba::replaceAccessRules);
+            case CHANGED_ROLE -> cutPowerOnceWell(() -> dba.changeRole(primary));
+            case RESTART_BY_HAND -> cutPowerOnceWell(() -> dba.restart(node));
+            case PROMOTION_BY_HAND -> cutPowerOnceWell(() -> dba.restartAndPromote(primary));
             case POWER_CUT_OF_ALL -> {
                 Together.forEach(Nodes.ALL, one -> nodes.blade(one).powerOff());
                 Nodes.ALL.forEach(one -> nodes.blade(one).powerOn());
@@ -125,6 +129,25 @@ class PostgresStormTest {
             case MAINTENANCE -> nodes.sh(node, "ccs_tool maintenance node" + node + " on; " + until("! pg_isready")
                     + "; clusvcadm --wait; ccs_tool maintenance node" + node + " off");
         }
+    }
+
+    private void cutPower(int node) {
+        nodes.blade(node).powerOff();
+        // fenced switches off a node that it has found off, even one that has begun to boot since.
+        nodes.await("the fencing", () -> nodes.run(node % 3 + 1, "fence_tool ls").out()
+                .contains("member count  2\nvictim count  0\n"));
+        nodes.await("a commit without it", () -> nodes.run(node % 3 + 1, "timeout 5 psql -h " + Nodes.ADDRESS
+                + " -U postgres -c 'insert into t values (0)'").status() == 0);
+        nodes.blade(node).powerOn();
+    }
+
+    /** The check warns of each failure for ten minutes, unless it is told to forget them. */
+    private void cutPowerOnceWell(Runnable work) {
+        work.run();
+        nodes.awaitReplicas(SYNCHRONOUS);
+        nodes.sh(1, "quorate service clear db --no-wait --force");
+        nodes.awaitCheck(1, "OK:");
+        cutPower(nodes.awaitReplicas(SYNCHRONOUS));
     }
 
     /** Sends a signal, and waits until the process has a successor. */

@@ -87,6 +87,8 @@ class ConfinedNodeTest {
                 systemctl start rgmanager""".formatted(services));
         site.await("the primary", () -> site.sh(1, "ip address").contains("192.168.100.30/"));
         assertThat(site.sh(1, "cd / && runuser -u postgres -- psql -Atc 'select pg_is_in_recovery()'")).isEqualTo("f");
+        site.await("the trial of the files", () ->
+                site.at(1, "ls /var/lib/postgresql/15/main/quorate.valid.conf").success());
     }
 
     private void onOneMachine(String name, Consumer<VirtualSite> test) throws IOException {

@@ -20,6 +20,7 @@ import org.quorate.tools.admin.history.LogProbe;
 import org.quorate.tools.admin.node.DaemonsCommand;
 import org.quorate.tools.admin.node.HandsOffCommand;
 import org.quorate.tools.admin.node.NodeCommand;
+import org.quorate.tools.admin.postgres.PostgresCommand;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.service.ServiceCommand;
 import org.quorate.tools.admin.setup.FenceProbe;
@@ -70,7 +71,7 @@ public final class Quorate {
     /** The same with only the sub-command that these words begin with, since each takes time to be read. */
     static CommandLine commandLine(List<String> words) {
         var all = List.of(StatusCommand.class, CheckCommand.class, HistoryCommand.class, ServiceCommand.class,
-                NodeCommand.class, FenceCommand.class, ConfigCommand.class,
+                NodeCommand.class, FenceCommand.class, PostgresCommand.class, ConfigCommand.class,
                 HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
                 SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,

@@ -116,6 +116,14 @@ public record RollingRestart(String program, String service, Status status, Requ
             }
             LockSupport.parkNanos(LOOK.toNanos());
         }
+        var now = status.read();
+        // It has come back with its former settings, and so would the others.
+        var refusal = now.evidence().findings().stream().filter(one -> one.is(ProblemKind.INSTANCE_IMPAIRED)
+                && one.subject().equals(service) && one.names().get(1).equals(step.node())).findFirst();
+        if (refusal.isPresent() && waitingForRestart(service, now).contains(step.node())) {
+            err.println(program + ": " + step.node() + ": " + refusal.get().cause());
+            throw new Stopped(1);
+        }
     }
 
     /** A replica whose lag is known is connected. */

@@ -19,7 +19,13 @@ public enum Attribute {
     /** A digest of each setting in the node's configuration files. */
     SETTINGS("postgres-", "-settings"),
     /** The password that the node's server accepts, by its name, and then the node's addresses. */
-    LOGIN("postgres-", "-login");
+    LOGIN("postgres-", "-login"),
+    /** A {@link LoginReport}. */
+    TRIALS("postgres-", "-trials"),
+    /** How far the archiver of a primary has come. It outlasts a stop of the instance. */
+    ARCHIVER("postgres-", "-archiver"),
+    /** An order of the administrator. It outlasts a stop of the instance. */
+    ORDER("postgres-", "-order");
 
     private final String prefix;
     private final String suffix;

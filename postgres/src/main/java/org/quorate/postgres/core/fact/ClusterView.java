@@ -2,6 +2,7 @@ package org.quorate.postgres.core.fact;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.ArchiveRecord;
 
 /**
  * The cluster as rgmanager shows it to one instance.
@@ -11,11 +12,17 @@ import java.util.stream.Stream;
  * @param values the attributes that are set
  */
 public record ClusterView(String self, boolean quorate, List<String> nodes, List<String> online, PrimaryRecord record,
-        List<Value> values) {
+        List<Value> values, ArchiveRecord archive) {
     public ClusterView {
         nodes = List.copyOf(nodes);
         online = online.stream().sorted().toList();
         values = List.copyOf(values);
+    }
+
+    /** A cluster without an archive. */
+    public ClusterView(String self, boolean quorate, List<String> nodes, List<String> online, PrimaryRecord record,
+            List<Value> values) {
+        this(self, quorate, nodes, online, record, values, ArchiveRecord.NONE);
     }
 
     /** An attribute of a node; an empty text means that it is not set. */
@@ -45,11 +52,16 @@ public record ClusterView(String self, boolean quorate, List<String> nodes, List
     public ClusterView with(Value written) {
         var others = values.stream().filter(value -> !value.isOf(written.node(), written.attribute()));
         return new ClusterView(self, quorate, nodes, online, record,
-                Stream.concat(others, Stream.of(written)).toList());
+                Stream.concat(others, Stream.of(written)).toList(), archive);
     }
 
     /** The view after the record was stored. */
     public ClusterView with(PrimaryRecord stored) {
-        return new ClusterView(self, quorate, nodes, online, stored, values);
+        return new ClusterView(self, quorate, nodes, online, stored, values, archive);
+    }
+
+    /** The view after the archive's progress was stored. */
+    public ClusterView with(ArchiveRecord stored) {
+        return new ClusterView(self, quorate, nodes, online, record, values, stored);
     }
 }

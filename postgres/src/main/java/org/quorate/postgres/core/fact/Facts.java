@@ -1,11 +1,19 @@
 package org.quorate.postgres.core.fact;
 
 import java.util.Optional;
+import org.quorate.postgres.core.archive.WalFiles;
 
 /**
  * One observation of an instance.
  *
  * @param view   empty if rgmanager does not answer
  * @param source present only after the primary was asked during the current call
+ * @param wal    present only for a primary's check, and when its server has ended
  */
-public record Facts(Optional<ClusterView> view, Data data, Server server, Job job, Optional<Source> source) {}
+public record Facts(Optional<ClusterView> view, Data data, Server server, Job job, Optional<Source> source,
+        Trials trials, Optional<WalFiles> wal) {
+    /** One without an archive, in which no trial has failed. */
+    public Facts(Optional<ClusterView> view, Data data, Server server, Job job, Optional<Source> source) {
+        this(view, data, server, job, source, Trials.NONE, Optional.empty());
+    }
+}

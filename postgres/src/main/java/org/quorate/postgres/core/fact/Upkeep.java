@@ -2,22 +2,29 @@ package org.quorate.postgres.core.fact;
 
 import java.util.List;
 import java.util.SortedMap;
+import org.quorate.postgres.core.archive.Archiver;
 
 /**
  * The server's slots and settings.
  *
- * @param roleCurrent    whether the role for replication is known to have today's password
+ * @param roleCurrent    whether the role for replication has today's password and all its rights
  * @param files          the settings in the administrator's files, by name
- * @param mistake        the place of a mistake that makes the server ignore those files; else empty
+ * @param mistake        the place of a mistake that makes the server ignore its files, with no valid copy of them
  * @param pendingRestart the settings whose change needs a restart
  * @param belowLimits    whether a setting is lower than the primary's, so that a standby cannot go on
  * @param commitsWait    false if {@code synchronous_commit} lets commits ignore the replicas by default
+ * @param awaitsWal      whether a process waits for WAL to be written
  */
 public record Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, String> files, String mistake,
-        List<String> pendingRestart, boolean belowLimits, boolean commitsWait) {
+        List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal, Archiver archiver) {
     public Upkeep {
         slots = List.copyOf(slots);
         pendingRestart = List.copyOf(pendingRestart);
+    }
+
+    /** The same for a server that can be given a valid copy of its files. */
+    public Upkeep withoutMistake() {
+        return new Upkeep(slots, roleCurrent, files, "", pendingRestart, belowLimits, commitsWait, awaitsWal, archiver);
     }
 
     /**

@@ -1,6 +1,8 @@
 package org.quorate.postgres.core.step;
 
 import java.util.List;
+import org.quorate.postgres.core.archive.ArchiveRecord;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
@@ -14,6 +16,18 @@ public sealed interface Step {
 
     /** Returns once every later primary will read the record. After a failure, it may be stored or not. */
     record Store(PrimaryRecord record) implements Step {}
+
+    /** The same for the archive's progress. */
+    record StoreArchive(ArchiveRecord record) implements Step {}
+
+    /** Tells the archiver that these files wait for it, or that they are done. */
+    record MarkWal(List<String> names, WalFiles.State state) implements Step {}
+
+    /** Copies a file into pg_wal from the first of these nodes that has it. It is no failure if none has. */
+    record FetchWal(String name, List<String> nodes, PrimaryRecord record) implements Step {}
+
+    /** Marks a file as done if the {@code restore_command} returns the same bytes for it. */
+    record SkipIfArchived(String name, String restoreCommand) implements Step {}
 
     /** Replaces the mark durably, after creating {@code standby.signal} if the mark needs it. */
     record WriteMark(Mark mark) implements Step {}
@@ -30,6 +44,9 @@ public sealed interface Step {
     /** Tells the server to end, without waiting for it. */
     record StopServer(Force force) implements Step {}
 
+    /** Ends the WAL senders that serve others than the cluster's replicas. */
+    record EndForeignSenders() implements Step {}
+
     /** Ends the WAL receiver, which PostgreSQL leaves running while the replay lags. */
     record StopReceiver() implements Step {}
 
@@ -42,7 +59,7 @@ public sealed interface Step {
     /** Begins so many checkpoints in a row, in the background. */
     record Checkpoint(int times) implements Step {}
 
-    /** Creates the role for replication, or sets its password. */
+    /** Creates the role for replication, or gives it its password and rights back. */
     record EnsureRole() implements Step {}
 
     /** Creates a physical slot that keeps WAL at once. */
@@ -65,8 +82,9 @@ public sealed interface Step {
      *
      * @param byCommand   whether to use the administrator's command, if there is one
      * @param mayDropOld  whether the old copy may be deleted first if there is no room for both
+     * @param slot        the slot on the primary that keeps the WAL from the beginning of the clone
      */
-    record StartClone(PrimaryRecord record, boolean byCommand, boolean mayDropOld) implements Step {}
+    record StartClone(PrimaryRecord record, boolean byCommand, boolean mayDropOld, String slot) implements Step {}
 
     /** Begins to rewind the copy, so that it can follow the record's primary. */
     record StartRewind(PrimaryRecord record) implements Step {}

@@ -1,10 +1,14 @@
 package org.quorate.rgmanager.core.attribute;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 
 /** The attributes that mean something to rgmanager. */
 public final class AttributeNames {
+    /** Among the findings of an agent, it says that a switchover would break something. */
+    public static final String SWITCHOVER = "switchover";
+
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";
 
@@ -84,6 +88,11 @@ public final class AttributeNames {
     /** What an agent has found that {@code quorate check} should show. */
     public static String findings(String resource) {
         return "findings-" + resource;
+    }
+
+    /** Whether an attribute has findings which say that a switchover would break something. */
+    public static boolean endangersSwitchover(NodeAttribute attribute) {
+        return attribute.name().startsWith(findings("")) && List.of(attribute.value().split(" ")).contains(SWITCHOVER);
     }
 
     /** An agent's text for the instance's row in clustat. */

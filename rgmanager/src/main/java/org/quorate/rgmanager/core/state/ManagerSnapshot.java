@@ -105,6 +105,8 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                     || AttributeNames.outdatedUnit(one.name()).isPresent()
                     || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
+            } else if (AttributeNames.endangersSwitchover(one)) {
+                kept.add(NodeAttribute.of(one.node(), one.name(), false, Optional.of(AttributeNames.SWITCHOVER)));
             } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {
                 kept.add(NodeAttribute.of(one.node(), one.name(), one.forever(),
                         Optional.of(PlacementRules.meets(one.value()) ? "1" : "0")));

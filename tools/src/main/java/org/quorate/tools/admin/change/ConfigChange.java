@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.change.ClusterChange;
@@ -20,6 +21,7 @@ import org.quorate.tools.ccs.CmanVersion;
 import org.quorate.tools.ccs.Login;
 import org.quorate.tools.service.BusyServices;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.DraftTest;
 
 /**
  * A draft as the next version of cluster.conf.
@@ -35,6 +37,23 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
 
     /** Asks the members and the predictor about the update. */
     public PlannedChange plan() throws IOException {
+        return plan((change, _, _) -> change);
+    }
+
+    /** Completes an update by what the members' tests have shown. */
+    @FunctionalInterface
+    public interface Sequel {
+        /**
+         * Returns the whole change.
+         *
+         * @param faults   those that the draft brings
+         * @param restarts the services that need a restart for it
+         */
+        PlannedChange of(PlannedChange update, List<DraftTest.Fault> faults, Set<String> restarts) throws IOException;
+    }
+
+    /** The same for a command that has more to do. */
+    public PlannedChange plan(Sequel sequel) throws IOException {
         if (isActive()) {
             return PlannedChange.none("cluster.conf stays at version " + active.config().version()
                     + ", which has this content.");
@@ -45,12 +64,13 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
             effect = effect.noting(copy.resource() + " takes over the orders of " + copy.service() + ".");
         }
         var judged = new DraftEffect(active, next()).judge(copies);
-        return PlannedChange.of(effect.and(judged.effect()), progress -> {
+        var update = PlannedChange.of(effect.and(judged.effect()), progress -> {
             for (var copy : copies) {
                 active.orders().take(copy, progress);
             }
             apply(judged.dangerous(), progress);
         }).undoneBy(this::wayBack, "config", "rollback", Integer.toString(active.config().version()));
+        return sequel.of(update, judged.tests().added(), judged.tests().restarts().keySet());
     }
 
     private PlannedChange wayBack(Paths paths) throws IOException {

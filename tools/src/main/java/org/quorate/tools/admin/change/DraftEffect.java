@@ -27,7 +27,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
      *
      * @param dangerous whether ccsd takes the draft only if it is told to
      */
-    record Judged(Effect effect, boolean dangerous) {}
+    record Judged(Effect effect, boolean dangerous, DraftFaults tests) {}
 
     Judged judge(List<Plan.Step> steps) throws IOException {
         var next = new Draft(draft).names();
@@ -50,7 +50,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
             predicted = seen.isPresent() && seen.equals(sightings()) ? predicted : predict(plan);
         }
         return new Judged(tested.and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
-                .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty());
+                .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty(), faults);
     }
 
     /** Empty if rgmanager does not answer, which the prediction reports. */

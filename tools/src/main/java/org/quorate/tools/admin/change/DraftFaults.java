@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +56,21 @@ record DraftFaults(List<DraftTest> members) {
                 : members.stream().flatMap(member -> member.probes().stream()).toList();
     }
 
+    /** By service, the settings that only a restart applies. */
+    SortedMap<String, SortedSet<String>> restarts() {
+        var settings = new TreeMap<String, SortedSet<String>>();
+        members.stream().flatMap(member -> member.remarks().stream()).filter(DraftTest.Remark::restart)
+                .forEach(one -> settings.computeIfAbsent(one.service(), _ -> new TreeSet<>()).add(one.text()));
+        return settings;
+    }
+
+    private Stream<String> remarks() {
+        return Stream.concat(members.stream().flatMap(member -> member.remarks().stream().filter(one -> !one.restart())
+                        .map(one -> "Warning: on " + member.node() + ", " + one.text())),
+                restarts().entrySet().stream().map(one -> one.getKey() + " needs a restart to apply "
+                        + String.join(", ", one.getValue()) + "."));
+    }
+
     /** The faults that the draft brings. */
     List<DraftTest.Fault> added() {
         return members.stream().flatMap(member -> member.faults().stream()).filter(DraftTest.Fault::isNew).toList();
@@ -67,7 +85,8 @@ record DraftFaults(List<DraftTest> members) {
                 .map(member -> member.node() + " has not tested the change: " + member.untested());
         var tooOld = members.stream().filter(DraftTest::tooOld)
                 .map(member -> member.node() + " has an older release, which cannot test the change");
-        return new Effect(Stream.concat(harmless.get(true).stream(), tooOld).map(line -> "Warning: " + line).toList(),
+        var warnings = Stream.concat(harmless.get(true).stream(), tooOld).map(line -> "Warning: " + line);
+        return new Effect(Stream.concat(warnings, remarks()).toList(),
                 List.of(), Stream.concat(harmless.get(false).stream(), untested).toList());
     }
 }

@@ -64,7 +64,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
                 .filter(service -> !service.lines().isEmpty()).toList(),
-                Stream.concat(abandoning(preview).stream(), preview.strays().stream()).toList(), preview.fails());
+                Stream.concat(abandoning(preview).stream(), preview.risks().stream()).toList(), preview.fails());
     }
 
     private static List<String> abandoning(Preview preview) {

@@ -137,6 +137,30 @@ public record Orders(Paths paths, ClusterConfig config) {
         return facts().orders();
     }
 
+    /** The attribute of a node, or without one, of the cluster; empty if it is not set. */
+    public String value(String node, String name) throws IOException {
+        return exchange(new InternalRequest.ValueQuery(node, name));
+    }
+
+    /** Sets such an attribute, or deletes it if the value is empty. */
+    public void setValue(String node, String name, String value) throws IOException {
+        exchange(new InternalRequest.SetValue(node, name, value));
+    }
+
+    private String exchange(InternalRequest request) throws IOException {
+        Optional<InternalReply> reply;
+        try {
+            reply = new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)
+                    .ask(request, Duration.ofMinutes(2));
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        } catch (IOException missing) {
+            throw silent(missing);
+        }
+        return ((InternalReply.Value) reply.orElseThrow(() ->
+                new IOException("rgmanager on this node is of an older release; finish the upgrade first"))).text();
+    }
+
     ServiceFacts facts() throws IOException {
         try {
             return new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)

@@ -22,7 +22,7 @@ import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.WrongInput;
 
 /** The edits of one service in a cluster.conf. */
-record ServiceDrafts(Draft file, String service) {
+public record ServiceDrafts(Draft file, String service) {
     private static final String ACTION = "action";
     private static final String[] DOMAINS = {"rm", "failoverdomains"};
 
@@ -84,7 +84,7 @@ record ServiceDrafts(Draft file, String service) {
     }
 
     /** Sets attributes of the service or of a resource. An empty value removes one. */
-    Draft set(Optional<String> resource, Map<String, String> settings) throws WrongInput {
+    public Draft set(Optional<String> resource, Map<String, String> settings) throws WrongInput {
         return file.edited((edit, names) -> {
             var element = resource.isPresent() ? definition(names, resource.get()) : names.service(service);
             settings.forEach((key, value) -> {
@@ -167,6 +167,16 @@ record ServiceDrafts(Draft file, String service) {
         var known = resourceNames(names.service(service));
         return found.stream().findFirst().orElseThrow(() -> WrongInput.unknown("resource", resource, known,
                 service + (known.isEmpty() ? " has none" : " has " + String.join(", ", known))));
+    }
+
+    /** The definitions of the service's resources of one type. */
+    public List<Element> ofType(String type) throws WrongInput {
+        var names = file.names();
+        var found = new ArrayList<Element>();
+        for (var use : resources(names.service(service)).filter(one -> one.name().equals(type)).toList()) {
+            found.add(definition(names, type + ":" + nameOf(use)));
+        }
+        return found;
     }
 
     static List<String> resourceNames(Element service) {

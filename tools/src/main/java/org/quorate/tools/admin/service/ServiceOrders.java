@@ -24,20 +24,22 @@ import org.quorate.whatif.Plan;
 import org.quorate.wire.internal.OrderFacts;
 
 /** The orders to one service of a quorate cluster, each with its prediction. */
-final class ServiceOrders {
+public final class ServiceOrders {
     private final ActiveConfig active;
     private final ServiceName name;
     private final ClusterStatus status;
     private final Orders orders;
 
-    ServiceOrders(Paths paths, String service) throws IOException {
+    /** Reads the state of the cluster. */
+    public ServiceOrders(Paths paths, String service) throws IOException {
         active = ActiveConfig.read(paths);
         name = Names.nameOf(active.names().service(service));
         status = active.quorateStatus();
         orders = active.orders();
     }
 
-    PlannedChange start(Optional<String> node) throws IOException {
+    /** Starts the service, or moves it if it runs elsewhere. */
+    public PlannedChange start(Optional<String> node) throws IOException {
         var step = step(Plan.Action.ENABLE, node);
         if (isIn("started")) {
             return (node.isPresent() ? move(node) : PlannedChange.none(name + " is started already."))
@@ -95,7 +97,8 @@ final class ServiceOrders {
         return active.planned(List.of(step(Plan.Action.RESTART, Optional.of(node))));
     }
 
-    PlannedChange move(Optional<String> node) throws IOException {
+    /** Moves the service, or switches its primary over. */
+    public PlannedChange move(Optional<String> node) throws IOException {
         var change = moveOneWay(node);
         return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
                 .map(owner -> change.undoneBy(paths -> anew(paths).move(Optional.of(owner)),
@@ -126,7 +129,8 @@ final class ServiceOrders {
         });
     }
 
-    PlannedChange restart(Optional<String> resource) throws IOException {
+    /** Restarts a resource, the service, or its instances in turn. */
+    public PlannedChange restart(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.RESTART_RESOURCE, resource.get());
         }
