@@ -83,8 +83,9 @@ class ArbiterDiskTest {
 
     @Test
     void anUnreachableArbiterGetsOneLine() throws IOException {
-        assertFails(disk(ONE), "arbiter third:" + PORT + " (" + first + ") is unreachable (Connection refused);"
-                + " start quorate-arbiter there, and open TCP port " + PORT + " to it");
+        assertFails(disk(ONE), "arbiter third:" + PORT + " (" + first + ") is unreachable (Connection refused");
+        // The words in between differ from one JDK to the next.
+        assertFails(disk(ONE), "); start quorate-arbiter there, and open TCP port " + PORT + " to it");
         try (var _ = new ServerSocket(PORT, 1, network.address(1))) {
             assertFails(disk(ONE, Duration.ofMillis(50)), "is unreachable (no answer within 50 ms)");
         }
