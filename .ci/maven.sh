@@ -63,7 +63,8 @@ keep_logs() {
 # module is done, so parts that run side by side need their own.
 surefire() {
     reported maven compile surefire:test -Pafter-test -Dgroups="${tests_of[$1]}" -Dsurefire.includesFile="$PWD/$2" \
-        -DtempDir="surefire-$tier-$1" -Dsurefire.runOrder=alphabetical ${fresh_seeds:+"$fresh_seeds"} "${@:3}"
+        -DtempDir="surefire-$tier-$1" -Dsurefire.runOrder=alphabetical ${fresh_seeds:+"$fresh_seeds"} \
+        -Dquorate.share="${share_of[$1]:-1/1}" "${@:3}"
 }
 
 # first_run PART [OPTION...]

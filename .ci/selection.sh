@@ -5,23 +5,37 @@
 not_taken=
 # By part: its tag, the JUnit tag expression of its tests, and patterns for the packages that it takes and leaves.
 declare -A tag_of=() tests_of=() takes=() leaves=()
+# shellcheck disable=SC2034
+declare -A share_of=()
 # By tag: a pattern for the packages that are given away.
 declare -A packages_taken=()
 
-# tagged PART TAG [PACKAGE...]: gives a part the remaining tests of this tier that have the tag. With packages of
-# system-tests it gets only theirs. The next parts then share out the same tag, and the last one names no package.
+# tagged PART TAG [PACKAGE...]: gives a part the remaining tests of this tier that have the tag. With packages or
+# classes of system-tests it gets only theirs. The next parts then share out the same tag, and the last one names none.
 tagged() {
     local IFS='|'
     tag_of[$1]=$2
     tests_of[$1]="$tier_tags & $2$not_taken"
     leaves[$1]=${packages_taken[$2]:-^$}
     if [ $# -gt 2 ]; then
-        takes[$1]="/systemtest/(${*:3})/"
+        takes[$1]="/systemtest/(.*/)?(${*:3})[/.]"
         packages_taken[$2]="${leaves[$1]}|${takes[$1]}"
     else
         takes[$1]=.
         not_taken+=" & !$2"
     fi
+}
+
+# shared NAME COUNT TAG [PACKAGE...]: the same for the parts NAME-1 to NAME-COUNT, for tests that are too long for one.
+# Each gets the same tests, and tells them by the property quorate.share, such as 1/2, which of their cases to run.
+shared() {
+    local share
+    tagged "$1-1" "${@:3}"
+    for ((share = 1; share <= $2; share++)); do
+        share_of[$1-$share]=$share/$2
+        tag_of[$1-$share]=$3 tests_of[$1-$share]=${tests_of[$1-1]}
+        takes[$1-$share]=${takes[$1-1]} leaves[$1-$share]=${leaves[$1-1]}
+    done
 }
 
 # sources_of PART: the test classes to search. A part without a tag names them in a function sources_of_PART.

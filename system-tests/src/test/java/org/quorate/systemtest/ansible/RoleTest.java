@@ -145,6 +145,7 @@ class RoleTest {
     }
 
     @Test
+    @Tag("rollout")
     void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
         machines.all().subList(0, 2).forEach(machine -> machines.sh(machine, "nft flush ruleset"));
         startTwoNodesOfTheLastRelease();

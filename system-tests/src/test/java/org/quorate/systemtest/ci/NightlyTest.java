@@ -52,8 +52,8 @@ class NightlyTest {
         # change                                    | --since runs
         true                                        | ''
         edit README.md                              | ''
-        edit 'arbiter/a b'                          | table-arbiter qdisk nodes
-        mkdir model; git mv ansible/tasks model     | reseeded model role
+        edit 'arbiter/a b'                          | table-arbiter-1 table-arbiter-2 qdisk nodes
+        mkdir model; git mv ansible/tasks model     | reseeded model rollout role hardened
         add qdisk/Fixture                           | qdisk
         add new/NewTest nightly installed           | nodes
         add trio/NewTest nightly installed alone    | alone
@@ -85,6 +85,7 @@ class NightlyTest {
                 for package in $(ls "$0/system-tests/src/test/java/org/quorate/systemtest"); do
                     add $package/AnyTest $tags
                 done
+                for class in $(grep ^tagged .ci/nightly | grep -o '[A-Za-z]*Test'); do add named/$class $tags; done
                 edit dlm/src/test/java/RandomTest.java; echo quorate.first > dlm/src/test/java/RandomTest.java
                 edit rgmanager/src/test/java/agents/ShellTest.java
                 # At the lowest priority, a busy machine would keep this test waiting.

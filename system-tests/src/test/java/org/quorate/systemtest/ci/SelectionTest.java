@@ -58,7 +58,8 @@ class SelectionTest {
     @Test
     void everyTestHasExactlyOnePart() {
         assertThat(cases).isNotEmpty().allSatisfy(test ->
-                assertThat(partsOf(test)).filteredOn(part -> !REPEATING.contains(part)).hasSize(1));
+                assertThat(partsOf(test)).filteredOn(part -> !REPEATING.contains(part) && !part.matches(".*-[2-9]"))
+                .hasSize(1));
     }
 
     @Test

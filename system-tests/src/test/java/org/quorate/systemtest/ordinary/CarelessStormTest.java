@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Share;
 
 /** Runs of the {@link CarelessAdministrator}. Each prints the options that repeat it. */
 @Tag("installed")
@@ -22,6 +23,6 @@ class CarelessStormTest extends OneCluster {
     @Tag("storm")
     void noCommandAddsAnOwnerOrBeliesItsPreview(@TempDir Path folder) throws Exception {
         CarelessAdministrator.storm(cluster, folder, Long.getLong("quorate.seed", System.currentTimeMillis()),
-                Integer.getInteger("quorate.commands", 200), true);
+                Integer.getInteger("quorate.commands", 200 / Share.ofThisRun().count()), true);
     }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Share;
 
 /**
  * In each cell the service has one owner at all times and is back within the stated time without a person, and no
@@ -84,7 +85,8 @@ class OrdinaryTroubleTest {
     }
 
     private void run(Layout column, String names) throws IOException {
-        var waiting = new ArrayDeque<>(Cell.select(names).stream().filter(cell -> cell.layout() == column).toList());
+        var waiting = new ArrayDeque<>(Share.ofThisRun()
+                .of(Cell.select(names).stream().filter(cell -> cell.layout() == column).toList()));
         assertThat(waiting).as("the cells of '%s' in the column %s", names, column).isNotEmpty();
         Needs.tree();
         Needs.packagedFenceAgent();
@@ -92,7 +94,9 @@ class OrdinaryTroubleTest {
         BladeWatchdog.require();
         Needs.namespaces(false);
         Files.createDirectories(OUTPUT);
-        Files.writeString(times(column), "");
+        if (Share.ofThisRun().number() == 1 || !Files.exists(times(column))) {
+            Files.writeString(times(column), "");
+        }
 
         while (!waiting.isEmpty()) {
             runOnFreshCluster(waiting);
