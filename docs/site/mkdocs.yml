@@ -43,6 +43,7 @@ nav:
       - security.md
   - Tasks:
       - administration.md
+      - drill.md
       - work-by-hand.md
       - ansible.md
       - fencing.md

@@ -28,6 +28,7 @@ import { ask, Dialog } from '../ui/dialog';
 import { Age, Button, Loaded, Note, Section, State, Table, useOptional } from '../ui/parts';
 import { Collection, Detail } from './collection';
 import { ConfirmOff, FenceDrill } from './operations';
+import { LastFenced } from './proofs';
 
 /** After this time, a test counts as old. */
 const PROOF_MS = 30 * 86_400_000;
@@ -208,9 +209,13 @@ function Coverage({ proofs }: { proofs?: Proof[] }) {
               <>
                 {uses(findAll(node, 'fence/method')[level])}
                 <ProofAge proofs={proofs} uses={findAll(findAll(node, 'fence/method')[level], 'device')} />
+                {findAll(node, 'fence/method')[level] && <LastFenced node={nameOf(node)} method={level + 1} />}
               </>
             ) : hasWatchdog(draftRoot()) ? (
-              t('Watchdog')
+              <>
+                {t('Watchdog')}
+                <LastFenced node={nameOf(node)} />
+              </>
             ) : (
               <State word="none" tone="warn" />
             ),

@@ -32,6 +32,7 @@ import { CommandButton } from './command';
 import { describeDomain } from './domains';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 import { Explained, problems } from './overview';
+import { LastRuns } from './proofs';
 
 function stateOf(element: Tree) {
   const service = serviceStatus(fullName(element));
@@ -146,6 +147,7 @@ function ServiceDetail({ element }: { element: Tree }) {
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}
       {why && <Reasons why={why} service={fullName(element)} />}
+      {service && <LastRuns service={service.name} owner={state === 'started' ? service.owner : ''} />}
       {service && <ServiceHistory name={service.name} />}
       {domain && (
         <Section title={t('Failover domain')}>

@@ -80,11 +80,15 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
         var silences = silent.stream().map(one ->
                 ProblemKind.DAEMON_HANGS.ofNode(one.node().name(), one.daemon().program()).because(one.outlook()));
+        var proofs = new ProofFindings(ofMembers());
         var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).all(),
                         orders.all(),
                         orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes()).all(),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
+                        config.stream().flatMap(file -> proofs.notices(file, known, instances)),
+                        facts.walk().stream().map(walk -> ProblemKind.WALK_UNFINISHED.ofCluster(walk.command())
+                                .because(walk.progress())),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))
                 .flatMap(some -> some)
                 .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))
@@ -94,7 +98,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 resources.services().ready(), resources.locked(), services, instances,
                 new Evidence(List.of(), causes, found, facts.waits(),
                         config.map(file -> AcceptedWarning.inForce(file.root(), nowMs)).orElse(List.of()),
-                        fenceTestedMs()));
+                        fenceTestedMs(), proofs.latest()));
     }
 
     private List<ClusterStatus.Instance> instances(Map<Integer, String> names, UnaryOperator<String> scrub) {

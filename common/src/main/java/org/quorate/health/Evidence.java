@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.config.AcceptedWarning;
+import org.quorate.wire.internal.Proof;
 import org.quorate.wire.internal.ServiceFacts;
 
 /**
@@ -16,9 +17,10 @@ import org.quorate.wire.internal.ServiceFacts;
  * @param accepted   the accepted warnings whose end has not come
  * @param fenceTestedMs wall-clock time of the oldest of the members' latest tests of fence devices; 0 if one is
  *                   untested, and -1 if there are none. Devices that cannot be tested do not count
+ * @param proofs     the latest that the members have witnessed
  */
 public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings,
-        List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs) {
+        List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs, List<Proof> proofs) {
     /** The time of the tests in a cluster without fence devices that can be tested. */
     public static final long NO_DEVICES = -1;
     /** What a ricci of release 0.2.0 tells. */
@@ -28,10 +30,11 @@ public record Evidence(List<String> configured, Map<String, String> causes, List
     public Evidence {
         waits = waits == null ? List.of() : waits;
         accepted = accepted == null ? List.of() : accepted;
+        proofs = proofs == null ? List.of() : proofs;
     }
 
     Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings) {
-        this(configured, causes, findings, List.of(), List.of(), 0);
+        this(configured, causes, findings, List.of(), List.of(), 0, List.of());
     }
 
     Optional<ServiceFacts.Wait> waitOf(String service) {

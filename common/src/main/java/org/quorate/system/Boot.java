@@ -10,11 +10,24 @@ public final class Boot {
     private static final Path ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
 
+    /** Among the fields of {@code /proc/PID/stat} that follow the name. */
+    private static final int START_TIME = 19;
+
     private Boot() {}
 
     /** A text of one line, without its end, that differs after each boot. */
     public static String id() throws IOException {
         return Files.readString(ID).strip();
+    }
+
+    /** The same with the start of the first process, so that it also differs for each boot of a container. */
+    public static String ofUserSpace() throws IOException {
+        var file = Path.of("/proc/1/stat");
+        if (!Files.isReadable(file)) {
+            return id();
+        }
+        String first = Files.readString(file);
+        return id() + "/" + first.substring(first.lastIndexOf(')') + 2).split(" ", -1)[START_TIME];
     }
 
     /** The time since the boot, suspension included, in steps of 10 ms. */

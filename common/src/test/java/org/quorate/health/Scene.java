@@ -142,7 +142,7 @@ final class Scene {
                 after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders(),
                 after("n2 sees ").map(kind -> new Sighting(WEB, 2, Sighting.Kind.valueOf(kind), "service:web/fs:data",
                         1, 1, "")).toList(),
-                after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList());
+                after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList(), List.of());
     }
 
     private OrderFacts orders() {

@@ -38,6 +38,7 @@ import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.proof.ProofFiles;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -80,7 +81,7 @@ final class FencedLoop implements Closeable {
         this.config = new AtomicReference<>(first);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths));
+        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths));
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         this.localRequests = new LocalRequests(loop::tell, decisions, checks,

@@ -19,6 +19,7 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
+import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.check.NodeChecks;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -29,6 +30,7 @@ import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
+import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.Hello;
@@ -97,8 +99,9 @@ public final class Rgmanager {
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
             links.get().use(cluster);
             var attributes = AttributeFile.of(context.paths(), cluster.name());
-            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, scripts, notifier, file, attributes,
-                    this::withCommands, active, source, fenced, machine(options),
+            var proofs = new ServiceProofs(new ProofFiles(context.paths()), cman.status().nodeName(), source::of);
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
+                    attributes, this::withCommands, active, source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
             tell(new ServicesEvent.AttributesRead(attributes.read()));
             var commands = CrmServer.start(context.paths().runFolder(), loop.get().agentRequests());

@@ -25,6 +25,7 @@ import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.rgmanager.watch.ServiceAddresses;
+import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
@@ -65,6 +66,7 @@ final class ServicesLoop implements Closeable {
      * @param locks  the locks of services
      * @param agents resource agents
      * @param processes the main processes of resources
+     * @param proofs the memory of the services that have run here
      * @param scripts event scripts
      * @param notifier who tells people of events
      * @param file   what runs here
@@ -77,7 +79,8 @@ final class ServicesLoop implements Closeable {
      * @param dump   what everything known is written into
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
-    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, EventScripts scripts,
+    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, ServiceProofs proofs,
+            EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ConfigurationSource documents, FencedLink fenced, Rebooter node,
             DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
@@ -154,6 +157,7 @@ final class ServicesLoop implements Closeable {
                 links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
                     checks.ended(service);
                     links.processes().after(service, agent, ended.exitCode());
+                    links.proofs().ended(service, agent, ended.exitCode());
                     tell(ended);
                 });
             }
@@ -164,6 +168,7 @@ final class ServicesLoop implements Closeable {
                 var content = new RunningFile.Content(services, links.documents().of(version), kept);
                 files.write(links.file().path(), () -> links.file().write(content));
                 links.documents().forgetBefore(version, Set.copyOf(others.values()));
+                links.proofs().running(services, version, others);
                 running = services.size();
                 links.cman().running(running);
                 links.fenced().running(running);
@@ -259,6 +264,7 @@ final class ServicesLoop implements Closeable {
         loop.close();
         addresses.close();
         files.close();
+        Optional.ofNullable(links).ifPresent(all -> all.proofs().close());
         if (late.isPresent()) {
             throw new IOException(late.get());
         }

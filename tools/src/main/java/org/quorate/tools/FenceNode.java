@@ -14,6 +14,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.proof.ProofFiles;
 import org.quorate.system.Paths;
 import org.quorate.system.SystemLog;
 import org.quorate.tools.cli.Errno;
@@ -164,11 +165,21 @@ public final class FenceNode {
                 return FenceAction.Result.SUCCESS;
             }
             long began = epoch(cman);
-            var result = action.fence(methods);
+            var hits = new ArrayList<Integer>();
+            var result = action.fence(methods, hits::add);
             if (!claim.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
                 report(cman, action.node(), began);
             }
+            hits.forEach(hit -> noteProof(action.node(), hit));
             return result;
+        }
+    }
+
+    private void noteProof(NodeConfig node, int method) {
+        try {
+            new ProofFiles(paths).noteMethod(node.name(), method + 1, node.methods().get(method));
+        } catch (IOException failed) {
+            fail("cannot note that the method has worked: " + Errno.inWords(failed));
         }
     }
 

@@ -25,6 +25,8 @@ import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.network.AltName;
+import org.quorate.proof.ProofFiles;
+import org.quorate.system.Boot;
 import org.quorate.system.Paths;
 import org.quorate.system.PlatformFaults;
 import org.quorate.system.Version;
@@ -38,6 +40,7 @@ import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
+import org.quorate.wire.internal.Proof;
 
 /** This node's readiness, from its files, its key and its daemons. Any thread may ask. */
 final class OwnReadiness {
@@ -55,6 +58,9 @@ final class OwnReadiness {
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
     /** What the latest inspection has found in the operating system. */
     private volatile List<String> platform = List.of();
+    /** These two are of the latest inspection too. */
+    private volatile List<Proof> proofs = List.of();
+    private volatile String boot = "";
 
     OwnReadiness(Paths paths, String node, Supplier<Optional<String>> keyProblem) {
         this.paths = paths;
@@ -110,7 +116,7 @@ final class OwnReadiness {
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
-                tested.untestable(), platform);
+                tested.untestable(), platform, boot, proofs);
     }
 
     /** Has this node's fenced test all devices; says why it did not. */
@@ -138,6 +144,8 @@ final class OwnReadiness {
         var found = Inspection.of(config, node, paths, programs);
         platform = new PlatformFaults(paths).all(config.nodes().stream().flatMap(one ->
                 Stream.concat(Stream.of(one.name()), one.altName().map(AltName::name).stream())).toList());
+        proofs = new ProofFiles(paths).validFor(config);
+        boot = Boot.ofUserSpace();
         var obstacles = new ArrayList<>(found.obstacles());
         StateProbe.of(paths.stateFolder()).ifPresent(obstacles::add);
         keyProblem.get().ifPresent(why -> obstacles.add(Obstacle.ofNode(Obstacle.Kind.KEY, why)));

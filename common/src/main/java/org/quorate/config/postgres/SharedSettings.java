@@ -63,7 +63,7 @@ public record SharedSettings(List<String> settings, List<String> rules) {
 
     /** The same with this setting. An empty value removes it, and a value that has its quotes keeps them. */
     public SharedSettings with(String name, String value) {
-        boolean literal = BARE.matcher(value).matches() || value.matches("'[^'\\\\]*+'");
+        boolean literal = BARE.matcher(value).matches() || value.matches("'[^'\\\\\n]*+'");
         var lines = new LinkedHashMap<String, String>();
         settings.forEach(line -> lines.put(nameOf(line), line));
         lines.compute(nameOf(name), (key, _) -> value.isEmpty() ? null : key + "=" + (literal ? value : quoted(value)));

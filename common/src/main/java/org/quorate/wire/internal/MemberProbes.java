@@ -10,9 +10,11 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param fenceTestedMillis wall-clock time of the oldest of its latest tests of fence devices; 0 if one is untested
  * @param untestable        the fence devices that those tests had to leave out, by name, each with the reason
  * @param platform          the settings of its operating system that will break it, each with the remedy
+ * @param boot              differs after each reboot; empty if the member has not told its proofs
+ * @param proofs            those that it has witnessed
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
-        Map<String, String> untestable, List<String> platform) {
+        Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -20,6 +22,14 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         obstacles = List.copyOf(obstacles);
         untestable = untestable == null ? Map.of() : untestable;
         platform = platform == null ? List.of() : platform;
+        boot = boot == null ? "" : boot;
+        proofs = proofs == null ? List.of() : proofs;
+    }
+
+    /** A member that has not told its proofs. */
+    public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
+            Map<String, String> untestable, List<String> platform) {
+        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of());
     }
 
     /** A member of which no more is known, because it does not answer. */
@@ -34,6 +44,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
 
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
-        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform);
+        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs);
     }
 }

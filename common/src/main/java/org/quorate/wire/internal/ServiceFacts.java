@@ -25,13 +25,14 @@ import org.quorate.api.rgmanager.ServiceState;
  * @param tied  the services whose start, stop or move may interrupt another one
  * @param handsOff the ids of the nodes that are hands-off
  * @param sightings those of an instance are given under the name of its service
+ * @param walk  the drill or patch that has not finished; at most one
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
         List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
-        List<Sighting> sightings, List<Breach> breaches) {
+        List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk) {
     /** Nothing is known. */
     public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
-            List.of(), OrderFacts.NONE, List.of(), List.of());
+            List.of(), OrderFacts.NONE, List.of(), List.of(), List.of());
     /** The lag of a replica whose agent reports none. */
     public static final long NO_LAG = -1;
 
@@ -45,6 +46,7 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         orders = orders == null ? OrderFacts.NONE : orders;
         sightings = sightings == null ? List.of() : List.copyOf(sightings);
         breaches = breaches == null ? List.of() : List.copyOf(breaches);
+        walk = walk == null ? List.of() : List.copyOf(walk);
     }
 
     /** A service, or its instance, runs on a node against a rule of cluster.conf. {@code why} quotes no agent. */

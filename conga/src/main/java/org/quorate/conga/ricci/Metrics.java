@@ -43,6 +43,9 @@ final class Metrics {
         out.instances(status.instances());
         out.gauges("fence_tested_timestamp_seconds", "When the oldest of the latest tests of fence devices was made.",
                 Stream.of(status.evidence().fenceTestedMs()).filter(ms -> ms > 0).toList(), _ -> "", ms -> ms / 1000);
+        out.gauges("proven_timestamp_seconds", "When a service last ran on a node, or a method or watchdog fenced it.",
+                status.evidence().proofs(), one -> String.join(",", label("kind", one.kind()),
+                        label("subject", one.subject()), label("node", one.node())), one -> one.atMs() / 1000);
         out.health(Health.of(Survey.local(status.view())));
         return out.text.toString();
     }

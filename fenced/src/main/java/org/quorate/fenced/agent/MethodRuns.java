@@ -1,6 +1,7 @@
 package org.quorate.fenced.agent;
 
 import java.io.Closeable;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.proof.ProofFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ public final class MethodRuns implements Closeable {
     private final AgentCatalogue catalogue;
     private final KnownNodes nodes;
     private final PlugHandover handover;
+    private final ProofFiles proofs;
     private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
     private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
     /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
@@ -51,7 +54,8 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
-    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover) {
+    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs) {
+        this.proofs = proofs;
         this.catalogue = catalogue;
         this.nodes = nodes;
         this.handover = handover;
@@ -81,6 +85,9 @@ public final class MethodRuns implements Closeable {
                     LOG.warn("{} {}", what.victim(), MethodRun.Outcome.LEFT_OFF);
                 }
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
+                if (outcome.success() && !outcome.leftOff()) {
+                    noteProof(what, method.get());
+                }
             } catch (InterruptedException never) {
                 Thread.currentThread().interrupt();
                 then.accept(new MethodEnded(what.attempt(), false, "interrupted"));
@@ -89,6 +96,18 @@ public final class MethodRuns implements Closeable {
             }
         });
         switching.put(what.victim(), thread);
+    }
+
+    /** In a thread of its own, since the next switching of the node must not wait for a disk. */
+    private void noteProof(RunMethod what, FenceMethod method) {
+        Thread.ofPlatform().daemon().name("proof").start(() -> {
+            try {
+                proofs.noteMethod(what.victim().name(), what.level(), method);
+            } catch (IOException failed) {
+                LOG.info("cannot note that method {} has fenced {}: {}", what.level(), what.victim(),
+                        failed.toString());
+            }
+        });
     }
 
     private Set<FenceDevice> plugs(RunMethod what) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.postgres.core.archive.WalFiles;
 
 class ControlFileTest {
     @ParameterizedTest(name = "{3}")
@@ -21,7 +22,7 @@ class ControlFileTest {
 
     @Test
     void theNameOfASegmentGivesItsStart() {
-        assertThat(ControlFile.segmentStart("0000000200000016000000B3", 16 << 20))
+        assertThat(WalFiles.segmentStart("0000000200000016000000B3", 16 << 20))
                 .isEqualTo(ControlFile.position("16/B3000000"));
     }
 }

@@ -2,9 +2,14 @@ package org.quorate.postgres.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +24,15 @@ class HbaFileTest {
 
     private static List<String> lines(String names) {
         return Stream.of(names.split(" ")).map(LINES::get).toList();
+    }
+
+    @Test
+    void aCopyNeedsNoOtherRulesFile(@TempDir Path folder) throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("hba.d")).resolve("a.conf"), "local all @admins peer\n");
+        var file = Files.writeString(folder.resolve("pg_hba.conf"), "include_dir hba.d\nlocal all \"a @b\" peer\n");
+
+        assertThat(HbaFile.standalone(file).lines()).containsExactly("# include_dir hba.d",
+                "local all @" + folder + "/hba.d/admins peer", "local all \"a @b\" peer");
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import org.quorate.wire.internal.ServiceFacts.PastFailure;
 import org.quorate.wire.internal.ServiceFacts.Reason;
 import org.quorate.wire.internal.ServiceFacts.Wait;
 import org.quorate.wire.internal.Sighting;
+import org.quorate.wire.internal.WalkNote;
 
 /** The typed facts from which the verdict judges the services. */
 record Facts(CoreContext context, Replication replication) {
@@ -43,7 +44,8 @@ record Facts(CoreContext context, Replication replication) {
         return new ServiceFacts(replication.replicas(), failures, waits,
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
-                replication.findings(), new StandingOrders(context).facts(), sightings(), breaches());
+                replication.findings(), new StandingOrders(context).facts(), sightings(), breaches(),
+                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).stream().toList());
     }
 
     private List<ServiceFacts.Breach> breaches() {

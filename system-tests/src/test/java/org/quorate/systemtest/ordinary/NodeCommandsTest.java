@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.BladeSsh;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Violations;
 
@@ -20,19 +21,6 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("nightly")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeCommandsTest extends OneCluster {
-    /** The nodes see neither this host's keys nor its settings. */
-    private static final String SSHD = """
-            set -e
-            mount -t tmpfs -o mode=700 root /root
-            mount -t tmpfs -o mode=755 ssh /etc/ssh
-            mkdir -p /run/sshd /root/.ssh
-            key=/srv/shared/ssh_key
-            [ -e $key ] || ssh-keygen -q -t ed25519 -N '' -f $key
-            cp -p $key /root/.ssh/id_ed25519
-            cp $key.pub /root/.ssh/authorized_keys
-            echo "* $(cat $key.pub)" > /root/.ssh/known_hosts
-            /usr/sbin/sshd -f /dev/null -h $key -o UsePAM=no -o KexAlgorithms=curve25519-sha256""";
-
     NodeCommandsTest() {
         super(Layout.THREE, "node-commands");
     }
@@ -41,7 +29,7 @@ class NodeCommandsTest extends OneCluster {
     @BeforeAll
     void addService() {
         Needs.programs("/usr/sbin/sshd");
-        cluster.nodes().forEach(node -> sh(node, SSHD + """
+        cluster.nodes().forEach(node -> sh(node, BladeSsh.START + """
 
                 sed -i 's/ node3$/ node3 new3/' /etc/hosts
                 printf '#!/bin/sh\\ncase $1 in start) : > /run/db;; stop) rm -f /run/db;; *) [ -e /run/db ];; esac' \

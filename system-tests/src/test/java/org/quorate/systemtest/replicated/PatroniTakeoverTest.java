@@ -29,7 +29,7 @@ class PatroniTakeoverTest {
               connect_address: '192.168.100.2%1$d:5432'
               data_dir: /srv/pg
               bin_dir: /usr/lib/postgresql/15/bin
-              pg_hba: ['local all all peer', 'host all,replication all 192.168.100.0/24 trust']
+              pg_hba: ['local all all peer', 'host all,replication all 192.168.96.0/20 trust']
               authentication: {superuser: {username: postgres}, replication: {username: replicator}}
             watchdog: {mode: 'off'}""";
     /** These nodes have no systemd. Patroni's unit also ends only its main process. */

@@ -33,6 +33,9 @@ class PostgresRecipeTest {
                 var pause = commits.pauseDuring(() -> nodes.sh(1, running.getLast().line()));
                 System.out.println("switchover: " + pause.toMillis() + " ms without commits");
                 assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(2);
+                nodes.awaitCheck(1, "OK:");
+                assertThat(nodes.sh(1, "quorate drill --node node3 --force; quorate check -v -t 20"))
+                        .contains("All steps have passed", "proven: db ran on node3");
                 commits.assertNoneLost();
 
                 for (int round = 0; round < Integer.getInteger("quorate.rounds", 2); round++) {

@@ -29,6 +29,8 @@ import org.quorate.tools.admin.setup.PlatformProbe;
 import org.quorate.tools.admin.setup.PortProbe;
 import org.quorate.tools.admin.setup.SetupCommand;
 import org.quorate.tools.admin.status.StatusCommand;
+import org.quorate.tools.admin.walk.DrillCommand;
+import org.quorate.tools.admin.walk.PatchCommand;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
@@ -74,11 +76,14 @@ public final class Quorate {
                 NodeCommand.class, FenceCommand.class, PostgresCommand.class, ConfigCommand.class,
                 HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
+                DrillCommand.class,
                 SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
                 Completion.NextNames.class, PortProbe.class, FenceProbe.class, PlatformProbe.class, LogProbe.class);
         var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
         var line = new CommandLine(new Quorate());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        Optional.ofNullable(line.getSubcommands().get("node"))
+                .ifPresent(node -> node.addSubcommand(PatchCommand.class));
         // Otherwise "stop" in "cluster stop" would be read as our command.
         Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
                 .forEach(one -> one.getCommandSpec().parser().stopAtUnmatched(!one.getSubcommands().isEmpty()));

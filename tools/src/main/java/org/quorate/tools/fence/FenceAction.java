@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
@@ -63,12 +64,17 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         return chosen;
     }
 
-    /** Cuts the node off: by the first of these methods that works. */
-    public Result fence(List<Integer> methods) throws InterruptedException {
+    /**
+     * Cuts the node off: by the first of these methods that works. {@code hit} is told that one, unless the node was
+     * off already.
+     */
+    public Result fence(List<Integer> methods, IntConsumer hit) throws InterruptedException {
         for (int method : methods) {
             var outcome = run(method, node.methods().get(method).devices(), run -> run.fence(new HashSet<>()));
             if (outcome.leftOff()) {
                 err.println(node.name() + " " + MethodRun.Outcome.LEFT_OFF);
+            } else if (outcome.success()) {
+                hit.accept(method);
             }
             if (outcome.success()) {
                 return Result.SUCCESS;

@@ -15,6 +15,7 @@ import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Prediction;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Question;
 import org.quorate.whatif.Scenario;
@@ -101,12 +102,18 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
 
     /** The effect if this node fails. */
     public Effect effectOfFailure(String node) {
-        var question = new Question(List.of(new Scenario(List.of(node), false, false)), new byte[0], false, false);
         try {
-            return Effect.of(predictor().ask(question).predictions().getFirst());
+            return Effect.of(predictFailure(node));
         } catch (IOException unanswered) {
             return Effect.unknown(unanswered.getMessage());
         }
+    }
+
+    /** The prediction behind that. */
+    public Prediction predictFailure(String node) throws IOException {
+        return predictor().ask(new Question(List.of(new Scenario(List.of(node), false, false)), new byte[0], false,
+                false))
+                .predictions().getFirst();
     }
 
     private PredictorProcess predictor() {

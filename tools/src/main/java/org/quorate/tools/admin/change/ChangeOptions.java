@@ -67,6 +67,11 @@ public final class ChangeOptions {
 
     /** The wait until the cluster has settled, with the user's limit. */
     public SettleWait settleWait() throws WrongInput {
+        return settleWait(timeout);
+    }
+
+    /** The same for another command's {@code --timeout}. */
+    public static SettleWait settleWait(Optional<String> timeout) throws WrongInput {
         try {
             return SettleWait.of(true, timeout).orElseThrow();
         } catch (IllegalArgumentException wrong) {

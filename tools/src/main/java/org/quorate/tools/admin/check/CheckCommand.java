@@ -33,7 +33,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the verdict and all problems as JSON.")
     private boolean json;
 
-    @Option(names = {"-v", "--verbose"}, description = "Also list the notices: single points of failure by design.")
+    @Option(names = {"-v", "--verbose"}, description = "Also list the notices, and what has been proven.")
     private boolean verbose;
 
     @Option(names = {"-t", "--timeout"}, paramLabel = "SECONDS", defaultValue = "1",

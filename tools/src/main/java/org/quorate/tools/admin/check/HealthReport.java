@@ -23,8 +23,10 @@ import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Names;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Risks;
+import org.quorate.wire.internal.Proof;
 import org.quorate.wire.server.StatusSocket;
 import org.quorate.wording.Wording;
 
@@ -101,8 +103,20 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
                     + problem.acceptedReason() : problem.remedy()));
         }
         fenceTests().filter(_ -> !serious.isEmpty()).ifPresent(lines::add);
+        status.evidence().proofs().stream().filter(_ -> withNotices).map(this::inWords).sorted().forEach(lines::add);
         // To Nagios, a bar begins the performance data.
         return lines.stream().map(line -> line.replaceAll("[\\p{Cntrl}|]", " ")).collect(Collectors.joining("\n"));
+    }
+
+    private String inWords(Proof proof) {
+        boolean runs = status.services().stream().anyMatch(one -> one.name().equals(proof.subject())
+                && one.owner().equals(proof.node()) && one.state().equals("started"));
+        String when = proof.node() + (runs ? " now" : " " + age(proof.atMs()) + " ago");
+        return "proven: " + switch (proof.kind()) {
+            case Proof.SERVICE -> Names.shortName(proof.subject()) + (runs ? " runs on " : " ran on ") + when;
+            case Proof.METHOD -> "method " + proof.subject() + " fenced " + when;
+            default -> "the watchdog reset " + when;
+        };
     }
 
     private String summary(int accepted) {
@@ -153,6 +167,16 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
             }
             out.writeEndArray();
             out.writeNumberField("fenceTestedMs", status.evidence().fenceTestedMs());
+            out.writeArrayFieldStart("proofs");
+            for (var proof : status.evidence().proofs()) {
+                out.writeStartObject();
+                out.writeStringField("kind", proof.kind());
+                out.writeStringField("subject", proof.subject());
+                out.writeStringField("node", proof.node());
+                out.writeNumberField("atMs", proof.atMs());
+                out.writeEndObject();
+            }
+            out.writeEndArray();
             out.writeArrayFieldStart("instances");
             for (var instance : status.instances()) {
                 write(out, instance);

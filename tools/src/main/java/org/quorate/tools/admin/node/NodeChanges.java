@@ -24,14 +24,15 @@ import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Plan;
 
 /** The changes of one node of a quorate cluster, each with its prediction. */
-final class NodeChanges {
+public final class NodeChanges {
     private final ActiveConfig active;
     private final NodeDrafts drafts;
     private final ClusterStatus status;
     private final NodeSteps steps;
     private final NodeEffects effects;
 
-    NodeChanges(Paths paths, NodeSteps steps) throws IOException {
+    /** Reads the state of the cluster. */
+    public NodeChanges(Paths paths, NodeSteps steps) throws IOException {
         active = ActiveConfig.read(paths);
         drafts = new NodeDrafts(active.draft());
         status = active.quorateStatus();
@@ -39,7 +40,8 @@ final class NodeChanges {
         effects = new NodeEffects(paths, active.config(), steps);
     }
 
-    PlannedChange drain(String node, boolean drained) throws IOException {
+    /** Drains a node, or resumes it. */
+    public PlannedChange drain(String node, boolean drained) throws IOException {
         var draft = drafts.drained(node, drained);
         var change = new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
         return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))))

@@ -8,15 +8,18 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.agents.SecretParameters;
 import org.quorate.config.Secrets;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.XmlText;
+import org.quorate.system.Paths;
 
 /** Removes credentials from a report: by attribute name in configurations, and by value in every other text. */
-final class Redaction {
+public final class Redaction {
     private static final String HIDDEN = "(hidden)";
     private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.:-]++)\\s*+=\\s*+(\"[^\"<]*+\"|'[^'<]*+')");
     private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
@@ -30,6 +33,13 @@ final class Redaction {
 
     private final Set<String> described = new HashSet<>();
     private final Function<String, Set<String>> secretParameters;
+
+    /** Removes the secrets of a cluster.conf from texts. */
+    public static UnaryOperator<String> of(Paths paths, byte[] configuration) {
+        var redaction = new Redaction(SecretParameters.of(paths)::in);
+        redaction.learn(configuration);
+        return text -> redaction.text(text.getBytes(UTF_8));
+    }
 
     /** The function gives the parameters that the agents of a configuration describe as credentials. */
     Redaction(Function<String, Set<String>> secretParameters) {

@@ -38,8 +38,17 @@ public final class ServiceOrders {
         orders = active.orders();
     }
 
-    /** Starts the service, or moves it if it runs elsewhere. */
-    public PlannedChange start(Optional<String> node) throws IOException {
+    /** Moves the service, or starts it if it has failed. One that an administrator has stopped stays so. */
+    public PlannedChange bringTo(String node) throws IOException {
+        return isGivenUp() || isIn("stopped") ? start(Optional.of(node)) : move(Optional.of(node));
+    }
+
+    private boolean isGivenUp() {
+        return status.evidence().findings().stream()
+                .anyMatch(one -> one.is(ProblemKind.SERVICE_GIVEN_UP) && one.subject().equals(name.text()));
+    }
+
+    PlannedChange start(Optional<String> node) throws IOException {
         var step = step(Plan.Action.ENABLE, node);
         if (isIn("started")) {
             return (node.isPresent() ? move(node) : PlannedChange.none(name + " is started already."))
@@ -51,8 +60,7 @@ public final class ServiceOrders {
 
     /** The order is given also to a disabled service, since its recovery policy may have disabled it. */
     PlannedChange stop() throws IOException {
-        boolean runs = !isIn("disabled") || status.evidence().findings().stream()
-                .anyMatch(one -> one.is(ProblemKind.SERVICE_GIVEN_UP) && one.subject().equals(name.text()));
+        boolean runs = !isIn("disabled") || isGivenUp();
         var step = step(Plan.Action.DISABLE, Optional.empty());
         return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
@@ -97,8 +105,7 @@ public final class ServiceOrders {
         return active.planned(List.of(step(Plan.Action.RESTART, Optional.of(node))));
     }
 
-    /** Moves the service, or switches its primary over. */
-    public PlannedChange move(Optional<String> node) throws IOException {
+    PlannedChange move(Optional<String> node) throws IOException {
         var change = moveOneWay(node);
         return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
                 .map(owner -> change.undoneBy(paths -> anew(paths).move(Optional.of(owner)),

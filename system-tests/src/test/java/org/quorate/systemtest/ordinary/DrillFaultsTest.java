@@ -1,0 +1,98 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
+
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The faults of docs/hidden-faults.md. The check finds none of them, or the drill would not begin. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("drill")
+@TestMethodOrder(MethodOrderer.MethodName.class)
+class DrillFaultsTest extends OnDrilledCluster {
+    private static final String PLAIN = Layout.THREE.configuration();
+
+    DrillFaultsTest() {
+        super(Layout.THREE, "drill-faults");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a mistake in its configuration | start) echo "<b>bad</b> PASSW0RD" >&2; exit 1
+        a missing program              | start) set -e; absent-helper
+        a missing file on its storage  | start) set -e; cat /san/absent
+        a server that ends at once     | start) exit 0
+        """)
+    void aStartThatFailsOnOneNodeIsFound(String fault, String branch) {
+        sh(node(2), "sed -i '1a case $1 in " + branch + ";; esac' /etc/init.d/job");
+        try {
+            assertThat(quorate(3, 1, "drill --force --html /tmp/report")).contains("run shop on node2, has failed")
+                    .containsPattern("run shop on node3 +not taken").doesNotContain("PASSW0RD");
+        } finally {
+            sh(node(2), "sed -i 2d /etc/init.d/job");
+        }
+        assertThat(owner()).isEqualTo(node(1));
+        assertThat(sh(node(3), "cat /tmp/report")).contains("has failed").doesNotContain("PASSW0RD", "<b>");
+
+        assertThat(quorate(3, 0, "drill --force --node node2")).contains("All steps have passed");
+    }
+
+    @Test
+    void aDeviceThatRefusesOrHitsNoNodeIsFound() {
+        for (String answer : List.of("echo refused >&2; exit 1", "exit 0")) {
+            cluster.nodes().forEach(node -> sh(node, """
+                    printf '#!/bin/sh\\n[ $# = 0 ] || exec fence_bladecenter "$@"\\n' > /usr/sbin/fence_odd
+                    echo '! grep -q action=status || exit 0; %s' >> /usr/sbin/fence_odd
+                    chmod +x /usr/sbin/fence_odd""".formatted(answer)));
+            update(PLAIN.replace("fence_bladecenter", "fence_odd"), "--wait");
+            cluster.awaitWell();
+            var run = cluster.service().run();
+
+            assertThat(quorate(2, 1, "drill --crash --node node1 --force"))
+                    .contains(answer.endsWith("1") ? "refused" : "node1 is still running");
+
+            assertThat(cluster.service().run()).isEqualTo(run);
+            assertThat(quorate(2, 0, "check -v -t 20")).doesNotContain("fenced node1");
+        }
+        update(PLAIN, "--wait");
+    }
+
+    @Test
+    void anAddressThatAnotherHostHasIsFound() {
+        // A namespace of its own hides it from the probes of that node.
+        sh(node(3), """
+                set -e
+                set -- $(ip -o route get %1$s)
+                ip netns add other
+                ip link add link $3 name other netns other type macvlan mode bridge
+                ip -n other address add %1$s/24 dev other
+                ip -n other link set other up""".formatted(Layout.ADDRESS));
+        try {
+            assertThat(quorate(1, 1, "drill --force")).contains("run shop on node2, has failed");
+        } finally {
+            sh(node(3), "ip -n other link delete other; ip netns delete other");
+            sh(node(1), "quorate service start shop");
+        }
+    }
+
+    @Test
+    void swappedPlugsAreFound() {
+        update(PLAIN.replace("blade='2'", "blade='x'").replace("blade='3'", "blade='2'").replace("'x'", "'3'"),
+                "--wait");
+        cluster.awaitWell();
+
+        assertThat(quorate(1, 1, "drill --fence --force")).contains("node3 went down during the fencing of node2");
+
+        cluster.awaitHealth();
+        node(1).run(Cluster.PATIENCE, "quorate", "drill", "--abort");
+        assertThat(node(1).run("quorate", "check", "-v", "-t", "20").out()).contains("notice")
+                .doesNotContain("fenced node2");
+    }
+}

@@ -1,0 +1,84 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Kills the command in each of its steps, and repeats it on another member. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("drill")
+class InterruptedWalkTest extends OnDrilledCluster {
+    private static final String KILL_AT = """
+            setsid quorate %s > /tmp/walk 2>&1 < /dev/null &
+            until quorate status | grep -q 'it is at step %d '; do kill -s 0 $! || { cat /tmp/walk; exit 1; }; done
+            kill -s KILL -- -$!""";
+
+    InterruptedWalkTest() {
+        super(Layout.THREE, "interrupted-walk");
+    }
+
+    private void killAt(int step, int node, String words) {
+        node(node).run(Duration.ofMinutes(10), "sh", "-c", KILL_AT.formatted(words, step)).text();
+    }
+
+    private void interruptEachStep(int steps, String words) {
+        String before = sh(node(2), "sed 1d /etc/cluster/cluster.conf");
+        IntStream.rangeClosed(1, steps).forEach(step -> killAt(step, 2 + step % 2, words));
+        assertThat(quorate(2, 1, "drill --crash --force")).contains("has not finished");
+
+        assertThat(quorate(2, 0, words)).contains("All steps have passed");
+
+        assertThat(sh(node(2), "sed 1d /etc/cluster/cluster.conf")).isEqualTo(before);
+    }
+
+    @Test
+    void aDrillOfTheServices() {
+        quorate(1, 4, "drill");
+        interruptEachStep(3, "drill --force");
+
+        assertThat(owner()).isEqualTo(node(1));
+        assertThat(quorate(1, 0, "check -v -t 20")).contains("shop ran on node2", "shop ran on node3")
+                .doesNotContain("has not run");
+        sh(node(1), "quorate service set shop " + Layout.ADDRESS + " sleeptime=0");
+        assertThat(quorate(1, 0, "check -v -t 20")).contains("node2 has not run shop").doesNotContain("ran on node2");
+    }
+
+    @Test
+    void aDrillOfTheFencing() {
+        interruptEachStep(4, "drill --fence --node node1 --force");
+
+        assertThat(owner()).isEqualTo(node(1));
+        assertThat(quorate(1, 0, "check -v -t 20")).contains("proven: method 1 fenced node1");
+    }
+
+    @Test
+    void aPatch() {
+        int boots = cluster.boots().get(node(1));
+
+        interruptEachStep(4, "node patch --reboot --node node1 --force -- 'sleep 8; echo \"$0\" >> /var/patched'");
+
+        assertThat(sh(node(1), "cat /var/patched")).hasLineCount(1);
+        assertThat(cluster.boots().get(node(1))).isGreaterThan(boots);
+    }
+
+    @Test
+    void aFailingPatchTouchesNoFurtherNodeAndKeepsASecondWalkOut() {
+        assertThat(quorate(1, 1, "node patch --force -- quorate drill --force")).contains("a drill or patch is running",
+                "run the command on node2, has failed").containsPattern("drain node3 +not taken");
+    }
+
+    @Test
+    void anAbortTakesTheDrainAndTheMoveBack() {
+        quorate(1, 5, "drill --fence --node node1 --force");
+        killAt(1, 2, "drill --fence --node node1 --force");
+
+        quorate(3, 0, "drill --abort");
+
+        assertThat(owner()).isEqualTo(node(1));
+    }
+}

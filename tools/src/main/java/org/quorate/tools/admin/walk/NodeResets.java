@@ -1,0 +1,231 @@
+package org.quorate.tools.admin.walk;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.quorate.config.WatchdogConfig;
+import org.quorate.fencing.ReservationKey;
+import org.quorate.health.ClusterStatus;
+import org.quorate.health.read.StatusReader;
+import org.quorate.proof.ProofFiles;
+import org.quorate.proof.Provable;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Gate;
+import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Patience;
+import org.quorate.tools.fence.FenceAction;
+import org.quorate.tools.fence.FenceClaim;
+import org.quorate.tools.fence.LocalAgents;
+import org.quorate.whatif.Fate;
+import org.quorate.whatif.Prediction;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalClient;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.Proof;
+
+/** One step that fences or reboots a node. Only a new boot of that very node, and of no other, lets it pass. */
+record NodeResets(ActiveConfig active, Journal journal, int index, Patience patience, Wellness wellness,
+        OutageWatch watch) {
+    /** A node that is still a member this long after two token timeouts was not hit. */
+    private static final Duration SILENCING = Duration.ofSeconds(20);
+    private static final Duration PROBES = Duration.ofSeconds(20);
+
+    private WalkStep step() {
+        return journal.steps().get(index);
+    }
+
+    private String node() {
+        return step().node();
+    }
+
+    /** Waits until the cluster is well, and fails unless it would survive the loss of the node. */
+    Prediction requireDispensable() throws IOException, InterruptedException {
+        patience.require(() -> step().kind() == WalkStep.Kind.CRASH ? wellness.obstacle()
+                : wellness.obstacleWithout(node()));
+        var prediction = active.predictFailure(node());
+        Gate.require(Effect.of(prediction));
+        return prediction;
+    }
+
+    /** Returns what is worth saying about a success. */
+    String take() throws IOException, InterruptedException, Walk.Elsewhere {
+        var prediction = Optional.<Prediction>empty();
+        if (journal.beginning(index).isEmpty() || !hasHit()) {
+            prediction = Optional.of(reset());
+        }
+        patience.require(() -> rebooted().contains(node()) ? Optional.empty() : Optional.of(node() + " has not rejoined"
+                + " with a new boot; is it switched on, and does the cluster software start at its boot?"));
+        watch.note(node() + " has rejoined", System.currentTimeMillis());
+        requireNoOther(rebooted());
+        if (step().fences()) {
+            prove();
+        }
+        return step().kind() == WalkStep.Kind.CRASH && prediction.isPresent() ? compare(prediction.get()) : "";
+    }
+
+    /** After an interruption, a reset may be on its way. A wrong plug must not be pulled twice. */
+    private boolean hasHit() throws IOException, InterruptedException {
+        var before = active.status();
+        if (before.has(node()) && rebooted().isEmpty()) {
+            requireNoOther(awaitDepartures(before));
+        }
+        requireNoOther(rebooted());
+        return !active.status().has(node()) || rebooted().contains(node());
+    }
+
+    private Prediction reset() throws IOException, InterruptedException, Walk.Elsewhere {
+        boolean own = node().equals(active.status().node());
+        if (own && step().fences()) {
+            journal.store("it waits at " + journal.inWords(index));
+            throw new Walk.Elsewhere(node() + " cannot watch its own fencing");
+        }
+        var prediction = requireDispensable();
+        var before = active.status();
+        var boots = boots();
+        if (!boots.containsKey(node())) {
+            throw new IOException(node() + " does not tell when it has booted; it may have an older release");
+        }
+        journal.begin(index, boots.entrySet().stream().map(NodeResets::word).collect(Collectors.joining(" ")),
+                System.currentTimeMillis());
+        if (step().kind() == WalkStep.Kind.REBOOT) {
+            new NodeScripts(node()).reboot();
+            if (own) {
+                throw new Walk.Elsewhere(node() + " reboots now");
+            }
+        } else if (step().subject().isEmpty()) {
+            starveWatchdog(before);
+        } else {
+            runMethod(before);
+        }
+        return prediction;
+    }
+
+    private void starveWatchdog(ClusterStatus before) throws IOException, InterruptedException {
+        new NodeScripts(node()).starveWatchdog(WatchdogConfig.of(active.config()).orElseThrow(() ->
+                new IOException("cluster.conf has no watchdog any more")), step().kind() == WalkStep.Kind.FENCE);
+        watch.lost(node(), System.currentTimeMillis());
+        requireHit(awaitDepartures(before));
+    }
+
+    /**
+     * fenced is never told of a success before the node has fallen silent: after a wrong plug, it would give away the
+     * services of a node that still runs them. After a crash it is not told at all, so that it acts as in earnest.
+     */
+    private void runMethod(ClusterStatus before) throws IOException, InterruptedException {
+        var reasons = new ArrayList<String>();
+        var action = new FenceAction(LocalAgents.begin(ActiveConfig.PROGRAM).catalogue(),
+                ReservationKey.complete(active.config()).stream().filter(one -> one.name().equals(node())).findFirst()
+                        .filter(_ -> new Provable(active.config()).method(step().proof()).isPresent())
+                        .orElseThrow(() -> new IOException("cluster.conf has no such method any more")),
+                (_, device) -> reasons.add(device.agent() + ": " + device.detail()), System.err);
+        try (var claim = FenceClaim.take(active.paths(), node())) {
+            long began = System.currentTimeMillis();
+            if (claim.isOver()) {
+                throw new IOException("somebody else has just fenced " + node());
+            } else if (action.fence(List.of(Integer.parseInt(step().subject()) - 1), _ -> { })
+                    != FenceAction.Result.SUCCESS) {
+                throw new IOException(reasons.getLast());
+            }
+            watch.lost(node(), began);
+            watch.note("the method reports success", System.currentTimeMillis());
+            if (step().kind() == WalkStep.Kind.CRASH) {
+                claim.end(false);
+            }
+            requireHit(awaitDepartures(before));
+            claim.end(!active.status().has(node()));
+        }
+    }
+
+    /** The first members to leave, or to join anew; none if all stay. */
+    private List<String> awaitDepartures(ClusterStatus before) throws IOException, InterruptedException {
+        var gone = new ArrayList<String>();
+        new Patience(active.config().totem().token().multipliedBy(2).plus(SILENCING)).await(() -> {
+            try (var cman = new StatusReader(active.paths(),
+                    new StatusReader.Options(ActiveConfig.PROGRAM, PROBES, Optional.empty()))) {
+                var now = cman.nodes();
+                before.nodes().stream().filter(old -> before.has(old.name()) && now.stream().noneMatch(one ->
+                        one.name().equals(old.name()) && one.joinedAtMillis() == old.joinedAtMs()))
+                        .forEach(old -> gone.add(old.name()));
+            }
+            return Optional.of(node() + " is still a member").filter(_ -> gone.isEmpty());
+        });
+        gone.forEach(one -> watch.note(one + " has left the cluster", System.currentTimeMillis()));
+        return gone;
+    }
+
+    private void requireHit(List<String> gone) throws IOException {
+        requireNoOther(gone);
+        if (gone.isEmpty()) {
+            throw new IOException(node() + " is still running, so " + (step().subject().isEmpty()
+                    ? "its watchdog has not reset it"
+                    : "the method has hit another machine, or none; correct its plug"));
+        }
+    }
+
+    private void requireNoOther(List<String> hit) throws IOException {
+        var others = hit.stream().filter(one -> !one.equals(node())).toList();
+        if (!others.isEmpty() && step().fences()) {
+            throw new IOException(String.join(", ", others) + " went down during the fencing of " + node()
+                    + "; check the plugs of both");
+        }
+    }
+
+    private void prove() throws IOException {
+        var proof = step().proof().at(journal.beginning(index).orElseThrow().atMs());
+        if (proof.kind().equals(Proof.WATCHDOG)) {
+            new NodeScripts(node()).requireFiredWatchdog();
+        }
+        var fingerprint = new Provable(active.config()).fingerprint(proof);
+        // In a crash, the timer may have stood in for the watchdog.
+        if (fingerprint.isPresent() && (proof.kind().equals(Proof.METHOD) || step().kind() == WalkStep.Kind.FENCE)) {
+            new ProofFiles(active.paths()).noteFencing(new ProofFiles.Entry(proof, fingerprint.get()));
+        }
+    }
+
+    /** An election among replicas, or a node that is back at once, may change the place. Only no place is a failure. */
+    private String compare(Prediction prediction) throws IOException, InterruptedException {
+        var lines = new ArrayList<String>();
+        for (var outcome : prediction.services().stream().filter(one -> one.is(Fate.MOVES)).toList()) {
+            String name = Names.shortName(outcome.service());
+            String predicted = String.join(" or ", outcome.to());
+            patience.require(() -> Optional.of(name + " has not come back; the prediction was " + predicted)
+                    .filter(_ -> watch.arrival(outcome.service()).isEmpty()));
+            String arrival = watch.arrival(outcome.service()).orElseThrow();
+            lines.add(name + " came back on " + arrival
+                    + (outcome.to().contains(arrival) ? ", as predicted" : ", but the prediction was " + predicted));
+        }
+        return String.join("; ", lines);
+    }
+
+    /** The members that have booted since the step began. */
+    private List<String> rebooted() throws IOException {
+        var before = List.of(journal.beginning(index).orElseThrow().mark().split(" "));
+        return boots().entrySet().stream().filter(now -> !before.contains(word(now))
+                && before.stream().anyMatch(old -> old.startsWith(now.getKey() + "="))).map(Map.Entry::getKey).toList();
+    }
+
+    private static String word(Map.Entry<String, String> boot) {
+        return boot.getKey() + "=" + Integer.toHexString(boot.getValue().hashCode());
+    }
+
+    private SortedMap<String, String> boots() throws IOException {
+        var boots = new TreeMap<String, String>();
+        try {
+            new InternalClient(active.paths().socket("ccsd"), ActiveConfig.PROGRAM)
+                    .ask(new InternalRequest.ProbesQuery(PROBES.toMillis())).stream()
+                    .flatMap(reply -> ((InternalReply.Probes) reply).members().stream())
+                    .filter(one -> !one.boot().isEmpty()).forEach(one -> boots.put(one.node(), one.boot()));
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+        return boots;
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.tools.admin.walk;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import org.quorate.config.WatchdogConfig;
+import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.cli.Table;
+
+/** What a walk runs in a shell on a node. Each script outlives the connection that has started it. */
+record NodeScripts(String node) {
+    private static final Duration SHORT = Duration.ofMinutes(1);
+    private static final Duration PATCH_LIMIT = Duration.ofDays(1);
+    private static final String PATCH_LOG = "/var/log/cluster/patch.log";
+    /** A second call of the same walk waits for the first, and gets its result. */
+    private static final String PATCH = """
+            line=$(cat) walk=%d log=%s result=/var/lib/cluster/patch.result
+            export line walk log result
+            setsid -w flock -o /run/cluster sh -c '
+                ! grep -qs "^$walk " $result || exit 0
+                (umask 077; : > $log)
+                (cd / && eval "unset line walk log result; $line") >> $log 2>&1
+                echo "$walk $?" > $result; sync $result' < /dev/null > /dev/null 2>&1
+            tail -n 20 $log
+            read -r ended status < $result && [ "$ended" = $walk ] && exit "$status"
+            """;
+    private static final String REBOOT = """
+            command -v reboot > /dev/null || { echo "it has no program reboot" >&2; exit 1; }
+            setsid sh -c 'sleep 2; reboot' < /dev/null > /dev/null 2>&1 &
+            """;
+    private static final String UNFIRED = "/var/lib/cluster/watchdog.unfired";
+    /** The timer that stands in for a dead device goes on before the others' wait is over. */
+    private static final String STARVE = """
+            cman_tool status | grep -q '^Flags:.*Watchdog' || { echo "its watchdog is not armed" >&2; exit 1; }
+            rm -f %1$s; sync /var/lib/cluster
+            setsid sh -c 'sleep 1; kill -s STOP "$@"; sleep %2$d; : > %1$s; timeout 1 sync %1$s; kill -s CONT "$@"' \\
+                sh $(cat /run/cluster/cmand.pid) %3$s < /dev/null > /dev/null 2>&1 &
+            """;
+
+    void requireReachable() throws IOException {
+        var result = new NodeShell(node).run("true", "", SHORT);
+        if (!result.success()) {
+            throw new IOException(node + ": " + result.reason() + NodeSteps.needsSsh(node));
+        }
+    }
+
+    /** Runs a line at most once in a walk, and prints the end of its output. */
+    void patch(String line, long walk, PrintWriter progress) throws IOException {
+        var result = new NodeShell(node).run(PATCH.formatted(walk, PATCH_LOG), line, PATCH_LIMIT);
+        result.out().lines().forEach(printed -> progress.println("  | " + Table.printable(printed)));
+        if (!result.success()) {
+            throw new IOException((result.err().isBlank() ? "the command has exited with " + result.status()
+                    : result.reason()) + "; see " + PATCH_LOG + " on " + node);
+        }
+    }
+
+    void reboot() throws IOException {
+        run(REBOOT);
+    }
+
+    /** Stops the feeding of the watchdog. To try the device alone, the process {@code reset-timer} stands still too. */
+    void starveWatchdog(WatchdogConfig watchdog, boolean deviceAlone) throws IOException {
+        run(STARVE.formatted(UNFIRED, watchdog.timeout().multipliedBy(2).toSeconds() + 1,
+                deviceAlone ? "$(pgrep --ns $$ --nslist pid -x reset-timer)" : ""));
+    }
+
+    /** Fails if the node has outlived the timeout of its watchdog. */
+    void requireFiredWatchdog() throws IOException {
+        run("! rm " + UNFIRED + " 2> /dev/null || { echo 'its watchdog device has not fired in time' >&2; exit 1; }");
+    }
+
+    private void run(String script) throws IOException {
+        var result = new NodeShell(node).run(script, "", SHORT);
+        if (!result.success()) {
+            throw new IOException(node + ": " + result.reason());
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package org.quorate.tools.admin.walk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.api.dlm.LockMode;
+import org.quorate.api.dlm.LockSession;
+import org.quorate.health.ClusterStatus;
+import org.quorate.system.AtomicFile;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.Orders;
+import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.admin.report.Redaction;
+import org.quorate.tools.admin.walk.WalkReport.Result;
+import org.quorate.tools.cli.Table;
+import org.quorate.tools.service.SettleWait;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.WalkNote;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options of a walk, and its course from the plan to the report. */
+public final class WalkOptions {
+    /** A process that has just been killed takes a moment to lose its lock. */
+    private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+    @Option(names = {"-n", "--dry-run"}, description = "Only print the plan.")
+    private boolean dryRun;
+    @Option(names = "--force", description = "Go ahead without a question. It overrides no warning.")
+    private boolean force;
+    @Option(names = "--node", paramLabel = "NODE", description = "Only this node; may be repeated.")
+    private List<String> nodes = new ArrayList<>();
+    @Option(names = "--abort", description = "End an unfinished drill or patch, and take back what it has changed.")
+    private boolean abort;
+    @Option(names = "--timeout", paramLabel = "TIME", description = "The limit of each wait; 10m by default.")
+    private Optional<String> timeout = Optional.empty();
+    @Option(names = "--json", description = "Print the report as JSON.")
+    private boolean json;
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as one HTML file.")
+    private Optional<Path> html = Optional.empty();
+
+    private record ClusterValues(Orders orders) implements Journal.Values {
+        @Override
+        public String read(String name) throws IOException {
+            return orders.value("", name);
+        }
+
+        @Override
+        public void write(String name, String value) throws IOException {
+            orders.setValue("", name, value);
+        }
+    }
+
+    /** For picocli. */
+    public WalkOptions() {}
+
+    boolean aborts() {
+        return abort;
+    }
+
+    private PrintWriter progress() {
+        return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    }
+
+    private void say(String line) {
+        progress().println(Table.printable(line));
+    }
+
+    /** Returns the exit status. */
+    int run(WalkRequest.Mode mode, List<String> services, List<String> command) throws IOException,
+            InterruptedException {
+        var settle = ChangeOptions.settleWait(timeout);
+        if (html.filter(file -> Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || !Files.isWritable(file.toAbsolutePath().getParent()))
+                .isPresent()) {
+            throw new WrongInput("cannot write " + html.get() + "; name a file in a folder that exists");
+        }
+        var active = ActiveConfig.read(Paths.ofSystem());
+        for (String node : nodes) {
+            active.node(node);
+        }
+        var status = active.quorateStatus();
+        WalkReport report;
+        try (var session = LockSession.open(active.paths().socket("dlmd"), WalkNote.ATTRIBUTE, 0, _ -> { });
+                var _ = session.tryAcquire("walk", LockMode.EX, LOCK_WAIT).orElseThrow(() ->
+                        new IOException("a drill or patch is running; wait for it, or end it with Ctrl-C"))) {
+            report = walk(active, status, new WalkRequest(mode, services, nodes, command), settle);
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+        print(report);
+        return report.result().exitStatus();
+    }
+
+    private WalkReport walk(ActiveConfig active, ClusterStatus status, WalkRequest request, SettleWait settle)
+            throws IOException, InterruptedException {
+        var values = new ClusterValues(active.orders());
+        var unfinished = Journal.read(values);
+        if (!abort && unfinished.filter(old -> !old.isFor(request)).isPresent()) {
+            throw new IOException("'quorate " + unfinished.get().command() + "' has not finished; repeat exactly that"
+                    + " command to continue it, or end it with 'quorate drill --abort'");
+        }
+        var planned = abort || unfinished.isPresent() ? new WalkPlanner.Planned(List.of(), List.of())
+                : new WalkPlanner(active, status, request).plan();
+        var journal = unfinished.orElseGet(() -> Journal.of(values, request, planned.steps(),
+                System.currentTimeMillis()));
+        var scrub = Redaction.of(active.paths(), active.draft().bytes());
+        BiFunction<Result, String, WalkReport> ending = (result, message) ->
+                new WalkReport(status.cluster(), journal, result, scrub.apply(message).strip(), planned.notes());
+        if (!abort) {
+            printPlan(journal, planned.notes());
+            requireShells(journal);
+            var obstacle = unfinished.isPresent() ? Optional.<String>empty()
+                    : new Wellness(active.paths(), request.mode(), journal).obstacle();
+            if (obstacle.isPresent()) {
+                return ending.apply(Result.FAILED, "nothing was changed, because " + obstacle.get()
+                        + "; 'quorate check' says what to do");
+            }
+        }
+        if (dryRun || journal.steps().isEmpty() && unfinished.isEmpty()) {
+            return ending.apply(Result.PLANNED, dryRun ? "Nothing was changed." : "There is nothing to do.");
+        } else if (!abort && !isConfirmed()) {
+            return ending.apply(Result.REFUSED, "nothing was changed; confirm on a terminal, or add --force");
+        }
+        return finish(new Walk(journal, new StepActions(active.paths(), request, journal, settle, scrub, progress()),
+                status.node(), this::say), ending);
+    }
+
+    private WalkReport finish(Walk walk, BiFunction<Result, String, WalkReport> ending) throws InterruptedException {
+        var journal = walk.journal();
+        String again = "quorate " + journal.command();
+        try {
+            if (abort) {
+                journal.abort();
+            }
+            walk.run();
+        } catch (Walk.Elsewhere own) {
+            return ending.apply(Result.UNFINISHED, own.getMessage() + "; to continue, run on another member: " + again);
+        } catch (IOException unstored) {
+            return ending.apply(Result.FAILED, Stream.concat(journal.failures().stream(),
+                    Stream.of(unstored.getMessage()))
+                    .collect(Collectors.joining("; ")) + "; to continue, run on any member: " + again);
+        }
+        if (!journal.failures().isEmpty()) {
+            return ending.apply(Result.FAILED, String.join("; ", journal.failures()));
+        }
+        return journal.isAborted() ? ending.apply(Result.ABORTED, "It was aborted, and has cleaned up.")
+                : ending.apply(Result.PASSED, "All steps have passed.");
+    }
+
+    private void printPlan(Journal journal, List<String> notes) {
+        for (int index = 0; index < journal.steps().size(); index++) {
+            say(index + 1 + ". " + journal.steps().get(index).words()
+                    + journal.ending(index).map(end -> end.passed() ? " (done)" : " (failed)").orElse(""));
+        }
+        notes.forEach(this::say);
+    }
+
+    /** A node whose step has begun may be rebooting. */
+    private static void requireShells(Journal journal) throws IOException {
+        var reached = new HashSet<String>();
+        for (int index = 0; index < journal.steps().size() && journal.failures().isEmpty(); index++) {
+            var step = journal.steps().get(index);
+            boolean needed = step.subject().isEmpty() && step.kind() != WalkStep.Kind.DRAIN && !step.restores();
+            if (needed && journal.ending(index).isEmpty() && reached.add(step.node())
+                    && journal.beginning(index).isEmpty()) {
+                new NodeScripts(step.node()).requireReachable();
+            }
+        }
+    }
+
+    private boolean isConfirmed() {
+        return force || Optional.ofNullable(System.console()).filter(Console::isTerminal)
+                .map(terminal -> terminal.readLine("Go ahead? [y/N] "))
+                .filter(answer -> answer.strip().matches("(?i)y|yes")).isPresent();
+    }
+
+    private void print(WalkReport report) throws IOException {
+        var out = spec.commandLine().getOut();
+        if (json) {
+            out.print(report.json());
+        } else if (report.journal().ending(0).isPresent() && report.result() != Result.PLANNED
+                && report.result() != Result.REFUSED) {
+            out.println(report.text());
+        }
+        out.flush();
+        if (report.result().exitStatus() == 0) {
+            say(report.message());
+        } else {
+            spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Table.printable(report.message()));
+        }
+        if (html.isPresent()) {
+            AtomicFile.write(html.get().toAbsolutePath(), report.html().getBytes(UTF_8), 0644);
+        }
+    }
+}

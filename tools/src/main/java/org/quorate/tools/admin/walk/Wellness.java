@@ -1,0 +1,48 @@
+package org.quorate.tools.admin.walk;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
+import org.quorate.health.Severity;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.check.HealthReport;
+
+/** The verdict of {@code quorate check}, without the warnings that a walk causes or is meant to end. */
+record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
+    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(20);
+
+    /** The first problem that stands against the next step. */
+    Optional<String> obstacle() {
+        return first(HealthReport.of(paths, DAEMON_LIMIT, System.currentTimeMillis()).health().problems());
+    }
+
+    /** The same while a node is drained. The failure of a second node is not predicted then. */
+    Optional<String> obstacleWithout(String node) {
+        return first(HealthReport.ofPresent(paths, DAEMON_LIMIT,
+                System.currentTimeMillis()).health().problems().stream()
+                .filter(one -> !(one.is(ProblemKind.MAINTENANCE) && one.subject().equals(node))).toList());
+    }
+
+    Optional<String> first(List<HealthProblem> problems) {
+        var retried = problems.stream().filter(one -> one.is(ProblemKind.START_FAILED) && journal.steps()
+                .contains(new WalkStep(WalkStep.Kind.MOVE, one.names().get(1), one.subject()))).toList();
+        var services = retried.stream().map(HealthProblem::subject).toList();
+        return problems.stream().filter(one -> one.weight() != Severity.NOTICE && !retried.contains(one)
+                        && !one.is(ProblemKind.WALK_UNFINISHED)
+                        && !(mode.patches() && one.is(ProblemKind.RELEASE_DIFFERS))
+                        && !(one.is(ProblemKind.NO_FAILOVER, ProblemKind.NO_READY_NODE)
+                                && services.contains(one.subject()))
+                        && !(one.is(ProblemKind.SERVICE_RECOVERED)
+                                && (services.contains(one.subject()) || isExcused(one))))
+                .findFirst().map(one -> "the cluster is not well: " + one.title()
+                        + (one.cause().isEmpty() ? "" : " (" + one.cause() + ")"));
+    }
+
+    /** A crash makes failures. An earlier one was judged when the walk began. */
+    private boolean isExcused(HealthProblem recovered) {
+        return journal.beginning(0).isPresent()
+                && (mode == WalkRequest.Mode.CRASH || recovered.sinceMs() < journal.beganMs());
+    }
+}
