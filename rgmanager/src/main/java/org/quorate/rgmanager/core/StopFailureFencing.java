@@ -60,8 +60,11 @@ final class StopFailureFencing {
         this.workers = workers;
         changed = context.changes().watch("failed stops", service -> judged.contains(service) ? !isFailedHere(service)
                 : isFailedHere(service) && !context.reconfiguring(service));
-        staying = context.changes().watch("evacuation",
-                service -> context.record(service).owner() == context.self() && !context.record(service).frozen());
+        staying = context.changes().watch("evacuation", this::stays);
+    }
+
+    private boolean stays(ServiceName service) {
+        return context.record(service).owner() == context.self() && !context.record(service).frozen();
     }
 
     /** Whether this node is about to be fenced: it gives its services away, and its manager must not exit. */
@@ -144,8 +147,10 @@ final class StopFailureFencing {
         context.wake(limit, new ServicesEvent.RecoveryDue());
     }
 
+    /** An instance cannot stop under a primary that has failed to. */
     private boolean isEvacuated() {
-        return !staying.hasAny() && workers.busy().isEmpty();
+        return workers.busy().isEmpty() && (!staying.hasAny() || workers.services().stream().filter(this::stays)
+                .map(context.configuration().replicated()::serviceOf).allMatch(causes::contains));
     }
 
     private void ask(ServiceName service) {

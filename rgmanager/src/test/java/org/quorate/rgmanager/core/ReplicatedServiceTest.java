@@ -229,7 +229,9 @@ class ReplicatedServiceTest {
 
         assertThat(cluster.act(RELOCATE, "db", 2).result()).isNotEqualTo(SUCCESS);
         world.exitCodes.clear();
-        cluster.pass(120);
+        cluster.pass(45);
+        assertThat(callsOn(2)).as("without a wait for its instance to leave").contains("promote");
+        cluster.pass(75);
 
         assertThat(world.node(1).boots).isEqualTo(boots + 1);
         assertPrimary(2, 1, 2, 3);
