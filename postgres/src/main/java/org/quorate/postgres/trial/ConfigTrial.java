@@ -26,7 +26,7 @@ public record ConfigTrial(Resource resource, Programs programs, int version) {
             "logging_collector=off", "log_min_messages=warning", "log_error_verbosity=default");
     private static final List<String> HARMLESS = List.of("listen_addresses=", "unix_socket_directories=.",
             "external_pid_file=external.pid", "shared_buffers=1MB", "wal_buffers=64kB", "huge_pages=off",
-            "shared_preload_libraries=", "archive_mode=off", "dynamic_shared_memory_type=mmap");
+            "shared_preload_libraries=", "archive_mode=off");
     private static final String PASSED = "required WAL directory \"pg_wal\" does not exist";
     private static final Pattern CAUSE = Pattern.compile("(?:LOG|FATAL|ERROR|CONTEXT|DETAIL|HINT): ++"
             + "(?!starting Postgre|listening on|database system|could not open directory|skipping missing)(.*)");

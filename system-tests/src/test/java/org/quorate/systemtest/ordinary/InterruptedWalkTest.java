@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 class InterruptedWalkTest extends OnDrilledCluster {
     private static final String KILL_AT = """
             setsid quorate %s > /tmp/walk 2>&1 < /dev/null &
-            until quorate status | grep -q 'it is at step %d '; do kill -s 0 $! || { cat /tmp/walk; exit 1; }; done
+            # The status could miss a short step.
+            until grep -aqs 'it.is.at.step.%d.of' /var/lib/cluster/rgmanager.attributes; do
+                kill -s 0 $! || { cat /tmp/walk >&2; exit 1; }
+                sleep 0.1
+            done
             kill -s KILL -- -$!""";
 
     InterruptedWalkTest() {
@@ -24,6 +28,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
 
     private void killAt(int step, int node, String words) {
         node(node).run(Duration.ofMinutes(10), "sh", "-c", KILL_AT.formatted(words, step)).text();
+        assertThat(node(node).run(Cluster.PATIENCE, "quorate", "check", "-t", "20").out()).contains("has not finished");
     }
 
     private void interruptEachStep(int steps, String words) {

@@ -57,7 +57,7 @@ record Database(ActiveConfig active, ServiceName service, Element resource) {
                 return update.with(update.effect().noting("Run 'quorate service restart "
                         + Names.shortName(service.text()) + "' when it suits you."));
             }
-            var roll = new ServiceOrders(active.paths(), service.text()).restart(Optional.empty());
+            var roll = new ServiceOrders(active.paths(), service.text()).restartInTurn(true);
             return new PlannedChange(update.effect().and(roll.effect()), true, true, progress -> {
                 update.action().run(progress);
                 wait.await(active.paths(), ActiveConfig.PROGRAM, System.err);

@@ -136,8 +136,7 @@ public final class ServiceOrders {
         });
     }
 
-    /** Restarts a resource, the service, or its instances in turn. */
-    public PlannedChange restart(Optional<String> resource) throws IOException {
+    PlannedChange restart(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.RESTART_RESOURCE, resource.get());
         }
@@ -146,6 +145,11 @@ public final class ServiceOrders {
             return isIn("disabled") ? start(Optional.empty())
                     : active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
+        return restartInTurn(!RollingRestart.waitingForRestart(name.text(), status).isEmpty());
+    }
+
+    /** Restarts the instances in turn. */
+    public PlannedChange restartInTurn(boolean forSettings) throws IOException {
         var steps = RollingRestart.steps(name.text(), status);
         if (steps.isEmpty()) {
             throw new IOException(name + " has no running instance; 'quorate service why "
@@ -153,8 +157,7 @@ public final class ServiceOrders {
         }
         var effect = Effect.NONE.noting("One step at a time: "
                 + steps.stream().map(ServiceOrders::inWords).collect(Collectors.joining(", ")) + ".");
-        if (steps.stream().anyMatch(step -> step.action() == Plan.Action.RELOCATE)
-                && !RollingRestart.waitingForRestart(name.text(), status).isEmpty()) {
+        if (steps.stream().anyMatch(step -> step.action() == Plan.Action.RELOCATE) && forSettings) {
             effect = effect.noting("If the replicas can apply a setting only after the primary, the primary restarts"
                     + " without a switchover, and then they restart again.");
         }
