@@ -9,7 +9,7 @@ public final class Secrets {
             Pattern.compile("(?i)(?!.*(script|file|path)$).*(pass|pwd|community|secret|key|.token$|_kg$).*");
     /** Mount options and URLs can carry a password. */
     private static final Pattern SECRET_INSIDE =
-            Pattern.compile("(?i)pass\\w{0,6}=|secrets=|://[^/:@]++:[^/@]++@");
+            Pattern.compile("(?i)pass\\w{0,6}=|secrets=|password +=|_(key|token|secret) *=|://[^/:@]++:[^/@]++@");
     private static final Pattern SECRET_SUMMARY =
             Pattern.compile("(?i)\\b(password|passphrase|secret|token|key|credentials?|community)\\b");
     /** Words of a summary that is only about a credential: where it is kept, or how it is used. */

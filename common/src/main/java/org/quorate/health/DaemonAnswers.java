@@ -119,7 +119,9 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         return switch (finding.subject()) {
             case RESTART -> ProblemKind.RESTART_PENDING.ofService(service, node, settings);
             case DIFFERS -> ProblemKind.SETTINGS_DIFFER.ofService(service, node, settings);
-            case ATTENTION -> ProblemKind.INSTANCE_IMPAIRED.ofService(service, node).because(instances.stream()
+            case ATTENTION -> ProblemKind.INSTANCE_IMPAIRED.ofService(service,
+                    Stream.concat(Stream.of(node), finding.settings().stream()).toArray(String[]::new))
+                    .because(instances.stream()
                     .filter(one -> one.service().equals(service) && one.node().equals(node))
                     .map(ClusterStatus.Instance::note).findFirst().orElse(""));
         };

@@ -150,6 +150,9 @@ final class CallLoop {
     private void store(ArchiveRecord progress) throws IOException, InterruptedException, AgentLink.Abandoned {
         agent.store(progress);
         view = view.map(cluster -> cluster.with(progress));
+        if (progress.gap() == 0) {
+            wal.dropAside();
+        }
     }
 
     /** After a check, which has repaired what is the cluster's own. The next check has the results. */
@@ -256,9 +259,16 @@ final class CallLoop {
                 server.wakeArchiver();
             }
             case Step.FetchWal fetch -> wal.fetch(fetch);
-            case Step.SkipIfArchived(var name, var command) -> {
-                if (wal.isArchived(name, command)) {
-                    take(new Step.MarkWal(List.of(name), WalFiles.State.DONE), call, facts);
+            case Step.PutAside(var name, var withGap) -> {
+                store(withGap);
+                wal.putAside(name);
+                take(new Step.MarkWal(List.of(name), WalFiles.State.DONE), call, facts);
+            }
+            case Step.CompareWithArchive(var file, var command) -> {
+                switch (wal.compare(file.name(), command)) {
+                    case SAME -> take(new Step.MarkWal(List.of(file.name()), WalFiles.State.DONE), call, facts);
+                    case DIFFERENT -> take(file, call, facts);
+                    case UNKNOWN -> { /* The archive is down, and the archiver tries again. */ }
                 }
             }
             case Step.EndForeignSenders() -> server.endForeignSenders();

@@ -66,6 +66,11 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
      * @param settings the names of the settings that it is about
      */
     public record Finding(ServiceName service, int node, Subject subject, List<String> settings) {
+        /**
+         * In the place of the settings of {@link Subject#ATTENTION}: a restart would not apply the instance's files.
+         */
+        public static final String FILES = "files";
+
         private static final Pattern WORD = Pattern.compile("(restart|differs|attention)(?:=([\\w.,-]+))?");
 
         public Finding {

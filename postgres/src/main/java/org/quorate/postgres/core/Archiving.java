@@ -11,7 +11,6 @@ import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.Control;
-import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Upkeep;
 import org.quorate.postgres.core.step.Step;
@@ -37,12 +36,13 @@ final class Archiving {
     void tend(Round round, Upkeep upkeep, WalFiles wal) {
         var stored = round.view().archive();
         long current = wal.floor(round.server().session().orElseThrow().flushed());
-        if (upkeep.archiver().mode() != Archiver.Mode.ON) {
+        // A primary of release 0.4.0 would archive without storing that.
+        if (upkeep.archiver().mode() != Archiver.Mode.ON || new Logins(round.view()).hasOldInstance()) {
             store(round, ArchiveRecord.NONE);
         } else if (!isOfThisDatabase(stored, round, wal)) {
             long first = wal.ready().stream().filter(WalFiles::isSegment)
                     .mapToLong(name -> WalFiles.segmentStart(name, wal.segmentBytes())).min().orElse(current);
-            store(round, new ArchiveRecord(round.record().system(), wal.timeline(), first, wal.timeline() - 1, 0));
+            store(round, new ArchiveRecord(round.record().system(), wal.timeline(), first, wal.timeline() - 1, 0, 0));
         } else if (stored.timeline() != wal.timeline()) {
             takeOver(round, wal, stored);
         } else {
@@ -63,10 +63,11 @@ final class Archiving {
                 .toList();
         boolean busy = others.stream()
                 .anyMatch(node -> view.value(node, Attribute.ARCHIVER).equals(stored.timeline() + BUSY));
-        long reported = view.online().stream().map(node -> view.value(node, Attribute.ARCHIVER))
+        var reported = view.online().stream().map(node -> view.value(node, Attribute.ARCHIVER))
                 .filter(text -> text.matches(stored.timeline() + " [0-9]{1,18}"))
-                .mapToLong(text -> Long.parseLong(text.split(" ", 2)[1])).reduce(stored.position(), Math::max);
-        long from = Math.min(reported, wal.floor(wal.forks().get(stored.timeline())));
+                .mapToLong(text -> Long.parseLong(text.split(" ", 2)[1])).filter(position -> position > 0).max();
+        long from = Math.min(Math.max(stored.position(), reported.orElse(0)),
+                wal.floor(wal.forks().get(stored.timeline())));
         var owed = new TreeSet<String>();
         long first = wal.ownStart();
         while (first > from && wal.files().containsKey(wal.nameAt(first - wal.segmentBytes()))) {
@@ -75,7 +76,7 @@ final class Archiving {
         }
         if ((busy || first > from) && !handover.exceeds(SEARCH, first + wal.timeline(), round.now)) {
             if (!busy) {
-                round.then(new Step.FetchWal(wal.nameAt(first - wal.segmentBytes()), others, round.record()));
+                round.then(new Step.FetchWal(wal.nameAt(first - wal.segmentBytes()), first, others, round.record()));
             }
             return;
         }
@@ -89,7 +90,8 @@ final class Archiving {
             round.say("archiving what the last primary has left, from " + owed.getFirst() + " on");
         }
         store(round, new ArchiveRecord(stored.system(), wal.timeline(), first, stored.history(),
-                first > from ? first : Math.min(stored.gap(), wal.ownStart())));
+                first > from ? first : Math.min(stored.gap(), wal.ownStart()),
+                reported.isPresent() ? stored.doubt() : wal.ownStart()));
     }
 
     private static void advance(Round round, Upkeep upkeep, WalFiles wal, long position) {
@@ -99,38 +101,37 @@ final class Archiving {
         // The last primary may have archived it in its last seconds, and many commands refuse a file twice.
         boolean repeated = wal.files().get(refused) == WalFiles.State.READY && wal.isInherited(refused);
         String restore = upkeep.files().getOrDefault("restore_command", "");
-        boolean skips = repeated && restore.isEmpty() && mayBeArchived(refused, archiver, wal);
-        long gap = skips && WalFiles.isSegment(refused) ? wal.ownStart()
-                : wal.backupAt() >= stored.gap() ? 0 : stored.gap();
-        store(round, new ArchiveRecord(stored.system(), wal.timeline(), position,
+        var next = new ArchiveRecord(stored.system(), wal.timeline(), position,
                 wal.ready().stream().anyMatch(name -> name.endsWith(".history")) ? stored.history() : wal.timeline(),
-                gap));
-        if (skips) {
-            mark(round.warn("the archive refuses " + refused + ", which the last primary has probably archived;"
-                    + " with a restore_command, the cluster could make sure"), List.of(refused), WalFiles.State.DONE);
-        } else if (repeated && !restore.isEmpty()) {
-            round.then(new Step.SkipIfArchived(refused, restore));
+                wal.backupAt() >= stored.gap() ? 0 : stored.gap(), stored.doubt());
+        store(round, next);
+        // Nothing later is archived while the archiver fails at this file, and the primary's disk would fill up.
+        var aside = new Step.PutAside(refused, WalFiles.isSegment(refused) ? next.withGap(wal.ownStart()) : next);
+        if (repeated && !restore.isEmpty()) {
+            round.then(new Step.CompareWithArchive(aside, restore));
+        } else if (repeated && mayBeArchived(archiver, wal, stored.doubt())) {
+            round.then(aside);
         }
     }
 
     /** The archive has worked since the promotion, and has taken no older segment, which would have come first. */
-    private static boolean mayBeArchived(String refused, Archiver archiver, WalFiles wal) {
+    private static boolean mayBeArchived(Archiver archiver, WalFiles wal, long doubt) {
+        String refused = archiver.failsAt();
         String last = archiver.lastArchived();
         return wal.files().get(WalFiles.historyName(wal.timeline())) == WalFiles.State.DONE
-                && !(WalFiles.isSegment(refused) && WalFiles.isSegment(last) && wal.isInherited(last));
+                && (!WalFiles.isSegment(refused) || WalFiles.segmentStart(refused, wal.segmentBytes()) < doubt
+                        && !(WalFiles.isSegment(last) && wal.isInherited(last)));
     }
 
-    /** Lets the next primary know exactly where to go on, once the server of this one has ended. */
+    /**
+     * Lets the next primary know exactly where to go on, once this one has stopped. After a crash, the position is 0.
+     */
     static void report(Round round) {
         round.facts.wal().filter(wal -> round.server().is(Server.Phase.ABSENT)
                 && round.view().value(round.self(), Attribute.ARCHIVER).equals(wal.timeline() + BUSY)).ifPresent(wal ->
-                round.put(Attribute.ARCHIVER, wal.timeline() + " " + (wasPrimary(round.data())
+                round.put(Attribute.ARCHIVER, wal.timeline() + " "
+                        + (round.data().control().state() == Control.State.SHUT_DOWN
                         ? wal.firstUndone(round.view().archive().position()) : 0)));
-    }
-
-    /** A standby may have removed segments that were not archived. */
-    private static boolean wasPrimary(Data data) {
-        return List.of(Control.State.SHUT_DOWN, Control.State.IN_PRODUCTION).contains(data.control().state());
     }
 
     /** What keeps a restore from reaching the latest commits. */

@@ -12,6 +12,7 @@ import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Upkeep;
+import org.quorate.wire.internal.ServiceFacts;
 
 /** An instance's findings for {@code quorate check}: pending restarts, settings that differ, and other trouble. */
 final class Findings {
@@ -45,7 +46,7 @@ final class Findings {
     }
 
     static boolean has(ClusterView view, String node, Trouble.Grade grade) {
-        return List.of(view.value(node, Attribute.FINDINGS).split(" ")).contains(grade.word());
+        return List.of(view.value(node, Attribute.FINDINGS).split("[ =]")).contains(grade.word());
     }
 
     /** Publishes the findings, with the troubles as the note. The settings are compared with those of these nodes. */
@@ -53,6 +54,9 @@ final class Findings {
         var words = new ArrayList<>(Stream.of(Trouble.Grade.values()).filter(grade -> Trouble.reaches(troubles, grade))
                 .map(Trouble.Grade::word).toList());
         if (!troubles.isEmpty()) {
+            if (!round.facts.trials().fileFault().isEmpty()) {
+                words.set(0, words.getFirst() + "=" + ServiceFacts.Finding.FILES);
+            }
             round.note(troubles.stream().map(Trouble::text).collect(Collectors.joining("; ")));
         }
         round.put(Attribute.TRIALS, round.facts.trials().logins().text());

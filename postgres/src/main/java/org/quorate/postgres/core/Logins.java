@@ -40,7 +40,7 @@ public record Logins(ClusterView view) {
         return new ClusterView.Value(view.self(), Attribute.LOGIN, text.toString());
     }
 
-    private boolean hasOldInstance() {
+    boolean hasOldInstance() {
         return view.online().stream().anyMatch(node -> !view.value(node, Attribute.STATE).isEmpty()
                 && view.value(node, Attribute.LOGIN).isEmpty());
     }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
 import org.quorate.postgres.host.TextFiles;
@@ -26,15 +27,25 @@ public record WalFolder(Resource resource, Programs programs, DataDirectory dire
             Pattern.compile("[0-9A-F]{8}(\\.history|[0-9A-F]{16}(\\.partial|\\.[0-9A-F]{8}\\.backup)?)");
     /** Backups and rewinds leave out the files that begin like this. */
     private static final String SCRATCH = "pgsql_tmp.quorate-wal";
+    private static final String ASIDE = "quorate-refused";
     /** A check asks no further node after this. */
     private static final Duration FETCHING = Duration.ofSeconds(5);
+    /** A standby has recycled files under the names of the segments that it has yet to receive. */
     private static final String FETCH = """
-            "$1" -XqAtw -c "select encode(pg_read_binary_file('pg_wal/$2'), 'base64')" "$3" | base64 -d > "$4"
+            "$1" -XqAtw -c "select encode(pg_read_binary_file('pg_wal/$2'), 'base64')
+                where pg_last_wal_replay_lsn() - '0/0' >= $5" "$3" | base64 -d > "$4"
             """;
     private static final String COMPARE = """
-            cd "$1" && timeout -s KILL 10 sh -c "$2" > /dev/null 2>&1 && cmp -s "$3" "$4" && echo same
+            cd "$1" && timeout -s KILL 10 sh -c "$2" > /dev/null 2>&1
+            status=$?
+            if cmp -s "$3" "$4"; then echo SAME
+            elif [ $status = 0 ] || { [ $status != 137 ] && [ -s "$3" ]; }; then echo DIFFERENT
+            else echo UNKNOWN; fi
             rm -f "$3"
             """;
+
+    /** What the archive has under the name of a file. */
+    public enum Comparison { SAME, DIFFERENT, UNKNOWN }
 
     private Path file(String name) {
         return resource.data().resolve(DataDirectory.WAL).resolve(name);
@@ -80,7 +91,7 @@ public record WalFolder(Resource resource, Programs programs, DataDirectory dire
             for (String node : step.nodes()) {
                 programs.output("sh", "-c", FETCH, "sh", programs.of(record.version(), "psql"), step.name(),
                         resource.address(node, record.port(), CopyJobs.APPLICATION) + " connect_timeout=2",
-                        file(SCRATCH).toString());
+                        file(SCRATCH).toString(), Long.toString(step.end()));
                 if (Files.size(file(SCRATCH)) == directory.controlFile().segmentBytes()) {
                     TextFiles.sync(file(SCRATCH));
                     AtomicFile.rename(file(SCRATCH), file(step.name()));
@@ -94,8 +105,20 @@ public record WalFolder(Resource resource, Programs programs, DataDirectory dire
         }
     }
 
-    /** Whether this {@code restore_command} returns the bytes that the file has here. */
-    public boolean isArchived(String name, String command) throws IOException {
+    /** Keeps a file that the archive refuses. */
+    public void putAside(String name) throws IOException {
+        var kept = Files.createDirectories(file(ASIDE)).resolve(name);
+        TextFiles.sync(Files.copy(file(name), kept, StandardCopyOption.REPLACE_EXISTING));
+        Log.write("the archive refuses " + name + ", and may have it from the last primary; it is kept as " + kept);
+    }
+
+    /** Deletes those files. */
+    public void dropAside() throws IOException {
+        Trees.delete(file(ASIDE));
+    }
+
+    /** Compares a file with what this {@code restore_command} returns for it. */
+    public Comparison compare(String name, String command) throws IOException {
         String target = DataDirectory.WAL + "/" + SCRATCH;
         String filled = Pattern.compile("%[%fpr]").matcher(command).replaceAll(place -> switch (place.group()) {
             case "%f" -> name;
@@ -104,7 +127,7 @@ public record WalFolder(Resource resource, Programs programs, DataDirectory dire
             case "%r" -> "0".repeat(24);
             default -> "%";
         });
-        return programs.output("sh", "-c", COMPARE, "sh", resource.data().toString(), filled, target,
-                file(name).toString()).equals("same");
+        return Comparison.valueOf(programs.output("sh", "-c", COMPARE, "sh", resource.data().toString(), filled, target,
+                file(name).toString()));
     }
 }

@@ -19,6 +19,8 @@ final class ServerEnvironment {
         TextFiles.read(resource.config().resolveSibling("environment")).replace("\0", "").lines().map(LINE::matcher)
                 .filter(Matcher::matches).forEach(line -> variables.put(line.group(1),
                         line.group(2) == null ? line.group(3) : line.group(2).replaceAll("['\\\\](.)", "$1")));
+        // libpq would prefer it to the password file of the cluster's role.
+        variables.remove("PGPASSWORD");
         return variables;
     }
 }

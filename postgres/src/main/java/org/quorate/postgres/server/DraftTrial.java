@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.data.DataDirectory;
 import org.quorate.postgres.host.Programs;
@@ -27,6 +28,9 @@ public record DraftTrial(Resource resource, SharedSettings draft) {
         if (reserved.isPresent()) {
             return List.of("lacks use for " + reserved.get()
                     + " in cluster.conf; the cluster sets it, or each node does");
+        } else if (locksOut(draft.rules(), resource.user())) {
+            return List.of("lacks rule that lets the cluster log in; put 'local all " + resource.user()
+                    + " peer' before the other local rules");
         } else if (version == 0) {
             return List.of();
         }
@@ -48,6 +52,18 @@ public record DraftTrial(Resource resource, SharedSettings draft) {
         try (var sql = new Sql(server.get(), resource.user(), Duration.ofSeconds(5))) {
             return effects(new Queries(sql, version), config, names);
         }
+    }
+
+    /** Whether the first of these rules that is about the supervisor's own login asks for more than its user. */
+    private static boolean locksOut(List<String> rules, String user) {
+        return rules.stream().map(rule -> rule.replace("\"", "").replaceAll(",\\s+", ",").split("\\s+"))
+                .filter(words -> words.length > 3 && words[0].equals("local")
+                        && names(words[1], "all", "postgres", "sameuser", "samerole") && names(words[2], "all", user))
+                .findFirst().filter(words -> !names(words[3], "peer", "ident", "trust")).isPresent();
+    }
+
+    private static boolean names(String list, String... any) {
+        return Stream.of(list.split(",")).anyMatch(List.of(any)::contains);
     }
 
     private static List<String> effects(Queries server, ServerConfig config, List<String> names)

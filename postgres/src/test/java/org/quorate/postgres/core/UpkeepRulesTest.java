@@ -43,7 +43,8 @@ class UpkeepRulesTest {
         var view = new ClusterView("a", true, nodes, nodes, PrimaryRecord.parse("2 7 17 5432 2 1 a b").orElseThrow(),
                 ofReplica.entrySet().stream()
                 .map(one -> new ClusterView.Value("b", one.getKey(), one.getValue())).toList(),
-                ArchiveRecord.parse("1 7 1 " + 2 * SEGMENT + " 1 0"))
+                ArchiveRecord.parse("1 7 1 " + 2 * SEGMENT + " 1 0 0"))
+                .with(new ClusterView.Value("b", Attribute.LOGIN, "CURRENT"))
                 .with(new ClusterView.Value("b", Attribute.STATE, "replica"));
         var server = new Server(Server.Phase.PRIMARY, true, false, 5432, Wiring.DETACHED, Server.Helpers.NONE,
                 Server.Checkpoints.NONE,

@@ -218,7 +218,7 @@ final class Machine {
             case Step.Answer answer -> end(answer.result());
             case Step.Say _, Step.EnsureRole _, Step.CreateSlot _, Step.AdvanceSlot _, Step.DropSlot _,
                     Step.RememberSlots _, Step.EndForeignSenders _ -> { }
-            case Step.StoreArchive _, Step.MarkWal _, Step.FetchWal _, Step.SkipIfArchived _ ->
+            case Step.StoreArchive _, Step.MarkWal _, Step.FetchWal _, Step.PutAside _, Step.CompareWithArchive _ ->
                     throw new AssertionError("this model has no archive");
         }
         return true;

@@ -58,8 +58,8 @@ class CheckTest extends OneCluster {
     void anyUserSeesTheStatusAndChangesNothing() {
         for (String command : List.of("clustat -x", "clustat -Q", "cman_tool status", "cman_tool nodes -a -f",
                 "quorate check -v", "quorate check --if-down node" + owner().number())) {
-            // The age of the tests moves on between two runs.
-            String timeless = "out=$(" + command + ") && echo \"$out\" | sed 's/; fence devices.*//'";
+            // The age of the tests and proofs moves on between two runs.
+            String timeless = "out=$(" + command + ") && echo \"$out\" | sed 's/; fence devices.*//; /^proven/d'";
             assertThat(Cluster.asNobody(owner(), timeless)).isEqualTo(new Output(0,
                     owner().run("sh", "-c", timeless).out(), ""));
         }

@@ -78,6 +78,17 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void aNodeThatWasResumedMeanwhileIsNotFenced() {
+        var boots = cluster.boots();
+        node(1).run(Cluster.PATIENCE, "sh", "-c", KILL_AT.replace("is.at", "has.passed")
+                .formatted("drill --fence --node node2 --force", 1)).text();
+        sh(node(1), "quorate node resume node2");
+
+        assertThat(quorate(1, 1, "drill --fence --node node2 --force")).contains("somebody has resumed node2");
+        assertThat(cluster.boots()).isEqualTo(boots);
+    }
+
+    @Test
     void anAbortTakesTheDrainAndTheMoveBack() {
         quorate(1, 5, "drill --fence --node node1 --force");
         killAt(1, 2, "drill --fence --node node1 --force");

@@ -95,6 +95,23 @@ class PostgresArchiveTest extends OnPostgresNodes {
     }
 
     @Test
+    void halfAFileInTheArchiveBlocksNothingAndIsReported() throws IOException {
+        form(DEBIAN, 2, true);
+        cluster.check();
+        a.sql("insert into t values (" + ++rows + ")");
+        String segment = a.sql("select pg_walfile_name(pg_current_wal_lsn())");
+        a.asOwner("echo half > ../archive/" + segment);
+        write(a, 2);
+        a.cutPower();
+        cluster.promote(b);
+
+        awaitNote(b, "take a new backup");
+
+        b.asOwner("cp data/pg_wal/quorate-refused/" + segment + " ../archive");
+        assertRestoresAll(b);
+    }
+
+    @Test
     void aSwitchoverOffersNothingTwice() throws IOException {
         form(DEBIAN, 2, false);
         write(a, 3);

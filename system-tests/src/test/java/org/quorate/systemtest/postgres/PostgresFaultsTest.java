@@ -97,6 +97,7 @@ class PostgresFaultsTest extends OnPostgresNodes {
         a.sql("insert into t values (1)");
         a.succeeds("demote");
         a.configure("shared_preload_libraries = missing");
+        a.asOwner("rm data/quorate.valid.conf");
 
         cluster.announce(a);
         assertThat(a.call("promote", Map.of()).out()).contains("cannot promote", "missing");

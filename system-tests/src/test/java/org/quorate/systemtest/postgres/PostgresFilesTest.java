@@ -87,6 +87,8 @@ class PostgresFilesTest extends OnPostgresNodes {
         create(programs, 1, "on").form();
         assertThat(ready("settings", "work_mem=64mb")).startsWith("lacks configuration").contains("64mb");
         assertThat(ready("hba", "host all all 10.0.0.1 md5")).startsWith("lacks configuration").contains("IP mask");
+        assertThat(ready("hba", "local all all md5")).startsWith("lacks rule that lets the cluster log in");
+        assertThat(ready("hba", "local all postgres peer; local all all md5")).isEmpty();
         assertThat(ready("settings", "hot_standby=off")).startsWith("lacks use for hot_standby");
         assertThat(ready("settings", "work_mem=6MB; shared_buffers=8192kB")).isEmpty();
         assertThat(ready("settings", "shared_buffers=9MB")).isEqualTo("restart shared_buffers");

@@ -110,6 +110,17 @@ class PostgresCommandsTest {
     }
 
     @Test
+    @Order(2)
+    void aRollingRestartEndsAtTheFirstNodeWithBrokenFiles() {
+        String file = "/etc/postgresql/15/main/conf.d/typo.conf";
+        Nodes.ALL.forEach(node -> nodes.write(node, file, "shared_preload_libraries = 'typo'"));
+
+        assertThat(quorate(1, "service restart db")).containsOnlyOnce("Step: ").contains("typo");
+
+        Nodes.ALL.forEach(node -> nodes.sh(node, "rm " + file));
+    }
+
+    @Test
     @Order(3)
     void clonesAReplicaWhoseSupervisorNeedsAPassword() {
         sql(nodes, primary, "alter role postgres password 'secret'");

@@ -11,6 +11,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.time.Clock;
 import org.quorate.whatif.Plan;
+import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * Restarts the instances of a service one at a time, the primary last. Each step waits until the service is as
@@ -119,8 +120,9 @@ public record RollingRestart(String program, String service, Status status, Requ
         var now = status.read();
         // It has come back with its former settings, and so would the others.
         var refusal = now.evidence().findings().stream().filter(one -> one.is(ProblemKind.INSTANCE_IMPAIRED)
-                && one.subject().equals(service) && one.names().get(1).equals(step.node())).findFirst();
-        if (refusal.isPresent() && waitingForRestart(service, now).contains(step.node())) {
+                && one.subject().equals(service) && one.names().get(1).equals(step.node())
+                && one.names().lastIndexOf(ServiceFacts.Finding.FILES) > 1).findFirst();
+        if (refusal.isPresent()) {
             err.println(program + ": " + step.node() + ": " + refusal.get().cause());
             throw new Stopped(1);
         }

@@ -23,11 +23,17 @@ public sealed interface Step {
     /** Tells the archiver that these files wait for it, or that they are done. */
     record MarkWal(List<String> names, WalFiles.State state) implements Step {}
 
-    /** Copies a file into pg_wal from the first of these nodes that has it. It is no failure if none has. */
-    record FetchWal(String name, List<String> nodes, PrimaryRecord record) implements Step {}
+    /**
+     * Copies a file into pg_wal from the first of these nodes that has it and has replayed up to its end. It is no
+     * failure if none has.
+     */
+    record FetchWal(String name, long end, List<String> nodes, PrimaryRecord record) implements Step {}
 
-    /** Marks a file as done if the {@code restore_command} returns the same bytes for it. */
-    record SkipIfArchived(String name, String restoreCommand) implements Step {}
+    /** Stores a record with a gap, keeps a file for the administrator while that lasts, and marks it as done. */
+    record PutAside(String name, ArchiveRecord withGap) implements Step {}
+
+    /** Marks a file as done if the {@code restore_command} returns its bytes, and puts it aside for other bytes. */
+    record CompareWithArchive(PutAside file, String restoreCommand) implements Step {}
 
     /** Replaces the mark durably, after creating {@code standby.signal} if the mark needs it. */
     record WriteMark(Mark mark) implements Step {}

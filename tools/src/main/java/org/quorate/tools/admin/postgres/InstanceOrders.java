@@ -86,6 +86,8 @@ final class InstanceOrders {
         return PlannedChange.of(effect.risking("the commits that " + node + " lacks are lost, since the other nodes"
                 + " are cloned from it").touching(Touched.ofServices(List.of(database.service()))), progress -> {
                     give(InstanceOrder.PROMOTE, target, progress);
+                    progress.println("The order stands until there is a primary. To take it back, delete "
+                            + database.resource().attribute("data", "") + "/quorate.promote on " + node + ".");
                     TAKING.require(() -> unless(node, one -> one.score().matches("[0-9]+")));
                     active.orders().take(new Plan.Step(Plan.Action.FORCE_ENABLE, service, node), progress);
                 });

@@ -40,6 +40,9 @@ public final class ServiceOrders {
 
     /** Moves the service, or starts it if it has failed. One that an administrator has stopped stays so. */
     public PlannedChange bringTo(String node) throws IOException {
+        if (isIn("disabled") && !isGivenUp()) {
+            return PlannedChange.none(name + " is stopped.");
+        }
         return isGivenUp() || isIn("stopped") ? start(Optional.of(node)) : move(Optional.of(node));
     }
 

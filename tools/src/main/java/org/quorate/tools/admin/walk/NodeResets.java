@@ -50,6 +50,10 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     Prediction requireDispensable() throws IOException, InterruptedException {
         patience.require(() -> step().kind() == WalkStep.Kind.CRASH ? wellness.obstacle()
                 : wellness.obstacleWithout(node()));
+        if (step().kind() != WalkStep.Kind.CRASH
+                && active.status().nodes().stream().noneMatch(one -> one.name().equals(node()) && one.maintenance())) {
+            throw new IOException("somebody has resumed " + node() + ", so it may run services");
+        }
         var prediction = active.predictFailure(node());
         Gate.require(Effect.of(prediction));
         return prediction;

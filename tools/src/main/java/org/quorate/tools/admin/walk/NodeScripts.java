@@ -3,6 +3,7 @@ package org.quorate.tools.admin.walk;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
@@ -53,6 +54,12 @@ record NodeScripts(String node) {
             throw new IOException((result.err().isBlank() ? "the command has exited with " + result.status()
                     : result.reason()) + "; see " + PATCH_LOG + " on " + node);
         }
+    }
+
+    /** Empty once no command of a patch runs there. */
+    Optional<String> runningPatch() {
+        return Optional.of("the command may still run on " + node + "; see " + PATCH_LOG + " there")
+                .filter(_ -> !new NodeShell(node).run("flock -n /run/cluster true", "", SHORT).success());
     }
 
     void reboot() throws IOException {

@@ -41,7 +41,7 @@ import org.quorate.wire.RefusedException;
 record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait settle, UnaryOperator<String> scrub,
         PrintWriter progress) implements Walk.Actions {
     @Override
-    public Walk.Taken take(int index) throws InterruptedException, Walk.Elsewhere {
+    public Walk.Taken take(int index) throws IOException, InterruptedException, Walk.Elsewhere {
         boolean repeated = journal.beginning(index).isPresent();
         var watch = new OutageWatch(Map.of());
         String detail;
@@ -58,10 +58,20 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
             }
         } catch (IOException | RefusedException failure) {
             detail = String.valueOf(failure.getMessage());
+            var step = journal.steps().get(index);
+            if (step.kind() == WalkStep.Kind.RESUME && isDrained(step.node())) {
+                throw new IOException(step.node() + " is still drained: " + detail, failure);
+            }
         }
         long now = System.currentTimeMillis();
         return new Walk.Taken(new Journal.Ending(now, passed, repeated ? -1 : watch.longestMs(now),
                 scrub.apply(detail).strip()), watch.events());
+    }
+
+    private boolean isDrained(String node) throws IOException {
+        return ActiveConfig.read(paths).names().nodeElements()
+                .anyMatch(one -> one.attribute("name", "").equals(node)
+                        && one.attribute(NodeConfig.MAINTENANCE).isPresent());
     }
 
     private Closeable subscribe(ClusterConfig config, OutageWatch watch) throws IOException, RefusedException {
@@ -95,7 +105,13 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
                 patience.await(() -> catchingUp(step, active.status()));
                 change(index);
             }
-            case RESUME -> change(index);
+            case RESUME -> {
+                if (cleansUp && journal.steps().contains(new WalkStep(WalkStep.Kind.RUN, step.node(), ""))
+                        && active.status().has(step.node())) {
+                    patience.require(new NodeScripts(step.node())::runningPatch);
+                }
+                patience.require(() -> tryChange(index));
+            }
             case RUN -> {
                 resets.requireDispensable();
                 journal.begin(index, "", System.currentTimeMillis());
@@ -108,6 +124,19 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
             patience.require(wellness::obstacle);
         }
         return detail;
+    }
+
+    /** A node that has just booted may refuse an update for a moment. */
+    private Optional<String> tryChange(int index) throws IOException, InterruptedException {
+        try {
+            change(index);
+            return Optional.empty();
+        } catch (IOException refused) {
+            if (!isDrained(journal.steps().get(index).node())) {
+                throw refused;
+            }
+            return Optional.of(refused.getMessage());
+        }
     }
 
     private static Optional<String> catchingUp(WalkStep step, ClusterStatus status) {
@@ -127,6 +156,10 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
                 .drain(step.node(), step.kind() == WalkStep.Kind.DRAIN)
                 : new ServiceOrders(paths, step.subject()).bringTo(step.node());
         if (step.kind() == WalkStep.Kind.MOVE && !change.changes()) {
+            if (ActiveConfig.read(paths).status().services().stream()
+                    .noneMatch(one -> one.name().equals(step.subject()) && one.owner().equals(step.node()))) {
+                throw new IOException("somebody has stopped the service");
+            }
             // It has arrived, but nobody has seen its check.
             change = PlannedChange.of(
                     Effect.NONE.touching(Touched.ofServices(List.of(ServiceName.parse(step.subject())))),

@@ -19,8 +19,9 @@ record Walk(Journal journal, Actions actions, String self, Consumer<String> prog
          * Takes a step, or the rest of it. It calls {@link Journal#begin} before it changes anything.
          *
          * @throws Elsewhere if only another member can go on
+         * @throws IOException if the step has to stay open
          */
-        Taken take(int index) throws InterruptedException, Elsewhere;
+        Taken take(int index) throws IOException, InterruptedException, Elsewhere;
     }
 
     /** The result of a step, and what has happened during it. */

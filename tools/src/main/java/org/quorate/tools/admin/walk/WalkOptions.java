@@ -24,6 +24,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.Orders;
+import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.report.Redaction;
 import org.quorate.tools.admin.walk.WalkReport.Result;
@@ -39,6 +40,8 @@ import picocli.CommandLine.Spec;
 public final class WalkOptions {
     /** A process that has just been killed takes a moment to lose its lock. */
     private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
+    /** For a node that is just joining, or a replica that is catching up. */
+    private static final Duration FIRST_WAIT = Duration.ofSeconds(10);
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -129,7 +132,7 @@ public final class WalkOptions {
             printPlan(journal, planned.notes());
             requireShells(journal);
             var obstacle = unfinished.isPresent() ? Optional.<String>empty()
-                    : new Wellness(active.paths(), request.mode(), journal).obstacle();
+                    : new Patience(FIRST_WAIT).await(new Wellness(active.paths(), request.mode(), journal)::obstacle);
             if (obstacle.isPresent()) {
                 return ending.apply(Result.FAILED, "nothing was changed, because " + obstacle.get()
                         + "; 'quorate check' says what to do");
