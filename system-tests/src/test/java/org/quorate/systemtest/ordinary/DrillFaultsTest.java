@@ -51,7 +51,7 @@ class DrillFaultsTest extends OnDrilledCluster {
                     printf '#!/bin/sh\\n[ $# = 0 ] || exec fence_bladecenter "$@"\\n' > /usr/sbin/fence_odd
                     echo '! grep -q action=status || exit 0; %s' >> /usr/sbin/fence_odd
                     chmod +x /usr/sbin/fence_odd""".formatted(answer)));
-            update(PLAIN.replace("fence_bladecenter", "fence_odd"), "--wait");
+            update(PLAIN.replace("fence_bladecenter", "fence_odd"), "");
             cluster.awaitWell();
             var run = cluster.service().run();
 
@@ -61,7 +61,7 @@ class DrillFaultsTest extends OnDrilledCluster {
             assertThat(cluster.service().run()).isEqualTo(run);
             assertThat(quorate(2, 0, "check -v -t 20")).doesNotContain("fenced node1");
         }
-        update(PLAIN, "--wait");
+        update(PLAIN, "");
     }
 
     @Test
@@ -84,8 +84,7 @@ class DrillFaultsTest extends OnDrilledCluster {
 
     @Test
     void swappedPlugsAreFound() {
-        update(PLAIN.replace("blade='2'", "blade='x'").replace("blade='3'", "blade='2'").replace("'x'", "'3'"),
-                "--wait");
+        update(PLAIN.replace("blade='2'", "blade='x'").replace("blade='3'", "blade='2'").replace("'x'", "'3'"), "");
         cluster.awaitWell();
 
         assertThat(quorate(1, 1, "drill --fence --force")).contains("node3 went down during the fencing of node2");
