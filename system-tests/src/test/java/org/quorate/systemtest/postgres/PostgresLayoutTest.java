@@ -21,11 +21,6 @@ class PostgresLayoutTest extends OnPostgresNodes {
             select string_agg(slot_name, ' ' order by slot_name) from pg_replication_slots
             where slot_name !~ '^quorate_'""";
 
-    private void switchOver(Node from, Node to) {
-        from.succeeds("demote");
-        cluster.promote(to);
-    }
-
     private static void writeWal(Node primary, int segments) {
         for (int i = 0; i < segments; i++) {
             primary.sql("select pg_logical_emit_message(true, 'x', ''), pg_switch_wal()");

@@ -231,9 +231,11 @@ public final class Replication {
         if (!instances.isWanted() || !summary(context, service).is(STOPPED)) {
             return Optional.empty();
         }
-        return Optional.of(instances.nodes(instances::runs).isEmpty()
-                ? "an instance: " + new InstanceRows(instances).whyStopped(0)
-                : "a node that can be promoted: " + instances.whyNoCandidate());
+        if (instances.nodes(instances::runs).isEmpty()) {
+            return Optional.of("an instance: " + new InstanceRows(instances).whyStopped(0));
+        }
+        String obstacles = instances.whyNoCandidate();
+        return Optional.of(obstacles.isEmpty() ? "the promotion" : "a node that can be promoted: " + obstacles);
     }
 
     /** Quorum is lost: no plan goes on, and nothing is known of the others. */
