@@ -1,11 +1,10 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # Which tests belong to which part. A test goes to the first part that is declared for it. Sourced after parts.sh.
 
 # The end of a tag expression that leaves out the tags that are given away.
 not_taken=
 # By part: its tag, the JUnit tag expression of its tests, and patterns for the packages that it takes and leaves.
 declare -A tag_of=() tests_of=() takes=() leaves=()
-# shellcheck disable=SC2034
 declare -A share_of=()
 # By tag: a pattern for the packages that are given away.
 declare -A packages_taken=()
