@@ -74,6 +74,16 @@ async function addsFencingAndAService() {
   await row(/^Fencing AMM answered/);
 }
 
+async function fitsThreeNodesOnALaptop() {
+  const before = page.viewportSize();
+  for (const width of [1210, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    assert.equal(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth), 0);
+  }
+  await inspect('laptop');
+  await page.setViewportSize(before);
+}
+
 async function searchesByKeyboard() {
   await page.keyboard.press('Control+k');
   await dialog.waitFor();
@@ -175,6 +185,17 @@ async function replacesTheMachine() {
   await enrol(3);
   await open('Overview');
   await heading('All is well');
+}
+
+async function showsWhatHasReallyWorked() {
+  await row(/^Fencing AMM .*has fenced/);
+  await open('Fencing');
+  await row(/^amcluster3 .*has fenced/);
+  await row(/^amcluster1 .*has not fenced yet/);
+  await inspect('fence-proofs');
+  await open('Services', 'web');
+  await see('runs now');
+  await inspect('service-proofs');
 }
 
 async function installsAPackageWithApt() {
@@ -421,12 +442,14 @@ await scenario(
   createsTheUsers,
   createsAClusterOfThree,
   addsFencingAndAService,
+  fitsThreeNodesOnALaptop,
   searchesByKeyboard,
   showsTheEffectOfAnUpdateAndRollsItBack,
   movesTheService,
   predictsFailures,
   showsAPowerCutAndTheRecovery,
   replacesTheMachine,
+  showsWhatHasReallyWorked,
   installsAPackageWithApt,
   refusesAViewer,
   fitsAPhoneInChinese,

@@ -28,7 +28,7 @@ import { ask, Dialog } from '../ui/dialog';
 import { Age, Button, Loaded, Note, Section, State, Table, useOptional } from '../ui/parts';
 import { Collection, Detail } from './collection';
 import { ConfirmOff, FenceDrill } from './operations';
-import { LastFenced } from './proofs';
+import { fencedAt, HasFenced, NotFenced, WatchdogProof } from './proofs';
 
 /** After this time, a test counts as old. */
 const PROOF_MS = 30 * 86_400_000;
@@ -99,7 +99,7 @@ export function FenceWarnings() {
   );
 }
 
-/** The worst result for these uses of devices, or else the age of the oldest test. */
+/** When these uses of devices have really fenced, and what the tests of their connections have found since. */
 export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
   const automatic = uses.filter(
     (use) => named(devicesOf(draftRoot()), nameOf(use))?.attributes.agent !== 'fence_manual',
@@ -109,6 +109,19 @@ export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
   const found = automatic.flatMap((use) =>
     proofs.filter((one) => one.device === nameOf(use) && one.node === nameOf(ownerOf(use))),
   );
+  const fenced = fencedAt(automatic.map((use) => use.parent!).filter((parent) => parent.name === 'method'));
+  if (!fenced) return <TestAge found={found} complete={found.length >= automatic.length} />;
+  const later = found.filter((one) => one.atMs > fenced);
+  return (
+    <>
+      <HasFenced atMs={fenced} />
+      {later.length > 0 && <TestAge found={later} complete />}
+    </>
+  );
+}
+
+/** The worst result, or else the age of the oldest test. */
+function TestAge({ found, complete }: { found: Proof[]; complete: boolean }) {
   const failed = found.find((one) => one.state === 'unknown');
   if (failed)
     return (
@@ -116,7 +129,7 @@ export function ProofAge({ proofs, uses }: { proofs?: Proof[]; uses: Tree[] }) {
         <State word={t('test failed')} tone="error" /> <Age ms={failed.atMs} />
       </span>
     );
-  if (found.length < automatic.length) return <State word={t('not tested')} tone="warn" />;
+  if (!complete) return <State word={t('not tested')} tone="warn" />;
   if (found.some((one) => one.state === 'unasked')) return <State word={t('cannot be queried')} tone="unknown" />;
   const oldest = Math.min(...found.map((one) => one.atMs));
   return (
@@ -204,22 +217,23 @@ function Coverage({ proofs }: { proofs?: Proof[] }) {
         items={nodes}
         row={(node) => [
           <a href={link('nodes', fullName(node))}>{nameOf(node)}</a>,
-          ...levels.map((level) =>
-            level || fenceUses(node).length ? (
-              <>
-                {uses(findAll(node, 'fence/method')[level])}
-                <ProofAge proofs={proofs} uses={findAll(findAll(node, 'fence/method')[level], 'device')} />
-                {findAll(node, 'fence/method')[level] && <LastFenced node={nameOf(node)} method={level + 1} />}
-              </>
-            ) : hasWatchdog(draftRoot()) ? (
-              <>
-                {t('Watchdog')}
-                <LastFenced node={nameOf(node)} />
-              </>
-            ) : (
-              <State word="none" tone="warn" />
+          ...levels
+            .map((level) => findAll(node, 'fence/method')[level])
+            .map((method, level) =>
+              level || fenceUses(node).length ? (
+                <>
+                  {uses(method)}
+                  <ProofAge proofs={proofs} uses={findAll(method, 'device')} />
+                  {method && !fencedAt([method]) && <NotFenced />}
+                </>
+              ) : hasWatchdog(draftRoot()) ? (
+                <>
+                  {t('Watchdog')} <WatchdogProof node={nameOf(node)} />
+                </>
+              ) : (
+                <State word="none" tone="warn" />
+              ),
             ),
-          ),
           uses(findAll(node, 'unfence')[0]),
         ]}
       />

@@ -19,6 +19,9 @@ const MOST_PROBLEMS = 8;
 
 export const problems = computed(() => (live.value ? problemsOf(live.value) : []));
 
+/** A board with more nodes gets the whole width. */
+const NODES_BESIDE_RAIL = 3;
+
 export function Overview() {
   const [shown, more] = usePaging(problems.value, MOST_PROBLEMS);
   if (!live.value) return <Waiting />;
@@ -51,7 +54,7 @@ export function Overview() {
           </div>
         </div>
       )}
-      <div class="split">
+      <div class={status.nodes.length > NODES_BESIDE_RAIL ? 'split stacked' : 'split'}>
         <div class="stack">
           {worst && !alarm && (
             <div class="rows">
