@@ -2,7 +2,7 @@
 site_name: Quorate
 docs_dir: pages
 use_directory_urls: false
-hooks: [checks.py]
+hooks: [checks.py, search_index.py]
 plugins: [search]
 
 theme:
