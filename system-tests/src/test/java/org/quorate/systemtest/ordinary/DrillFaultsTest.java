@@ -86,11 +86,12 @@ class DrillFaultsTest extends OnDrilledCluster {
     void swappedPlugsAreFound() {
         update(PLAIN.replace("blade='2'", "blade='x'").replace("blade='3'", "blade='2'").replace("'x'", "'3'"), "");
         cluster.awaitWell();
+        int boots = cluster.boots().get(node(2));
 
         assertThat(quorate(1, 1, "drill --fence --force")).contains("node3 went down during the fencing of node2");
 
         cluster.awaitHealth();
-        node(1).run(Cluster.PATIENCE, "quorate", "drill", "--abort");
+        assertThat(cluster.boots()).as("the second wrong plug is never pulled").containsEntry(node(2), boots);
         assertThat(node(1).run("quorate", "check", "-v", "-t", "20").out()).contains("notice")
                 .doesNotContain("fenced node2");
     }

@@ -130,7 +130,11 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
                         .filter(_ -> new Provable(active.config()).method(step().proof()).isPresent())
                         .orElseThrow(() -> new IOException("cluster.conf has no such method any more")),
                 (_, device) -> reasons.add(device.agent() + ": " + device.detail()), System.err);
+        var bystanders = new ArrayList<FenceClaim>();
         try (var claim = FenceClaim.take(active.paths(), node())) {
+            before.nodes().stream().map(one -> one.name()).filter(before::has)
+                    .filter(one -> !one.equals(node()) && !one.equals(before.node()))
+                    .forEach(one -> bystanders.add(FenceClaim.take(active.paths(), one)));
             long began = System.currentTimeMillis();
             if (claim.isOver()) {
                 throw new IOException("somebody else has just fenced " + node());
@@ -143,9 +147,25 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
             if (step().kind() == WalkStep.Kind.CRASH) {
                 claim.end(false);
             }
-            requireHit(awaitDepartures(before));
+            var gone = awaitDepartures(before);
+            if (!gone.isEmpty() && !gone.contains(node())) {
+                awaitReturnOfWrongNodes(gone);
+            }
+            requireHit(gone);
             claim.end(!active.status().has(node()));
+        } finally {
+            bystanders.forEach(FenceClaim::close);
         }
+    }
+
+    /**
+     * A node that another's plug has hit has a wrong plug itself. With swapped plugs, fenced would reset the two in
+     * turn for ever, so the claims hold it back until the node has rejoined and needs no fencing.
+     */
+    private void awaitReturnOfWrongNodes(List<String> gone) throws IOException, InterruptedException {
+        patience.await(() -> rebooted().containsAll(gone) || !active.status().has(node()) ? Optional.empty()
+                : Optional.of(String.join(", ", gone) + " was hit instead of " + node()
+                        + ", and is not fenced while it may come back"));
     }
 
     /** The first members to leave, or to join anew; none if all stay. */
