@@ -102,7 +102,9 @@ public final class Quorate {
         var unknown = wrong instanceof CommandLine.UnmatchedArgumentException unmatched
                 ? unmatched.getUnmatched().stream().findFirst() : Optional.<String>empty();
         var near = OtherVerbs.ours(List.of(words)).map(ours -> "did you mean 'quorate " + ours + "'?")
-                .or(() -> unknown.flatMap(word -> Spelling.near(word, known)));
+                .or(() -> unknown.filter(word -> !word.matches("-.")).flatMap(word -> Spelling.near(word, known)))
+                .or(() -> unknown.filter(_ -> command.getCommandSpec().usageMessage()
+                        .showEndOfOptionsDelimiterInUsageHelp()).map(_ -> "put '--' before the command to run"));
         // picocli's own message would repeat all further words, and so a password.
         tell(command, unknown.filter(word -> !command.getSubcommands().isEmpty() && !word.startsWith("-"))
                 .map(word -> "there is no command " + Problem.quoted(word)).orElse(wrong.getMessage()) + "; "

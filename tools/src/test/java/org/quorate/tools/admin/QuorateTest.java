@@ -52,6 +52,7 @@ class QuorateTest {
         stauts                                          | did you mean "status"?
         service stpo web                                | did you mean "stop"?
         node drain a --dryrun                           | did you mean "--dry-run"?
+        node patch apt-get -y upgrade                   | put '--' before the command to run
         service                                         | subcommand
         service ban web a --for soon                    | '--for' takes a time
         service set web password hunter2                | is not KEY=VALUE

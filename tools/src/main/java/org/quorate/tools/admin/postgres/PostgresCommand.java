@@ -57,7 +57,7 @@ public final class PostgresCommand {
             @Option(names = "--no-restart", description = "Leave a restart that is needed for later.")
             boolean noRestart) throws IOException, InterruptedException {
         if (words == null && added == null && removed == null) {
-            throw new WrongInput("give KEY=VALUE, --add-rule or --remove-rule");
+            throw new WrongInput("name the service, and then give KEY=VALUE, --add-rule or --remove-rule");
         }
         var edit = new SettingsEdit(Settings.parse(Objects.requireNonNullElse(words, List.of())),
                 Objects.requireNonNullElse(added, List.of()), Objects.requireNonNullElse(removed, List.of()));
