@@ -114,7 +114,7 @@ public enum ProblemKind {
             "If it is copying or catching up, this ends by itself. Otherwise check that it reaches the primary, also"
                     + " through the firewall."),
     INSTANCE_IMPAIRED(Severity.WARNING, "The instance of {0} on {1} needs attention",
-            "It runs, but a failover may not work or may lose data. Remove the cause."),
+            "It runs, but depending on the cause, a failover may not work or may lose data. Remove the cause."),
     RESTART_PENDING(Severity.WARNING, "The instance of {0} on {1} has yet to apply {2}",
             "A failure would apply that unplanned. Restart the instances in turn: quorate service restart {0}.",
             "service restart {0}"),

@@ -89,6 +89,17 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void aNodeThatTheAdministratorHasDrainedIsPatchedAloneAndStaysDrained() {
+        sh(node(1), "quorate node drain node3");
+
+        assertThat(quorate(1, 1, "node patch -n -- echo 'a b'")).contains("'a b'", "node3 is drained");
+        quorate(1, 0, "node patch --node node3 --force -- touch '/var/a b'");
+
+        assertThat(sh(node(3), "ls '/var/a b' && quorate status")).contains("node3 is drained");
+        sh(node(1), "quorate node resume node3");
+    }
+
+    @Test
     void anAbortTakesTheDrainAndTheMoveBack() {
         quorate(1, 5, "drill --fence --node node1 --force");
         killAt(1, 2, "drill --fence --node node1 --force");

@@ -130,6 +130,10 @@ public final class WalkOptions {
                 new WalkReport(status.cluster(), journal, result, scrub.apply(message).strip(), planned.notes());
         if (!abort) {
             printPlan(journal, planned.notes());
+            // With --force, the output may go to a log, and the command may hold a password.
+            if (!force && !request.command().isEmpty()) {
+                say("The command is: " + request.script());
+            }
             requireShells(journal);
             var obstacle = unfinished.isPresent() ? Optional.<String>empty()
                     : new Patience(FIRST_WAIT).await(new Wellness(active.paths(), request.mode(), journal)::obstacle);

@@ -15,6 +15,12 @@ record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
 
     /** The first problem that stands against the next step. */
     Optional<String> obstacle() {
+        var visited = journal.steps().stream().filter(step -> !step.restores()).toList();
+        // Only a node that the administrator has drained is visited without a step that empties it.
+        if (visited.stream().map(WalkStep::node).distinct().count() == 1 && visited.stream().map(WalkStep::kind)
+                .allMatch(List.of(WalkStep.Kind.RUN, WalkStep.Kind.REBOOT, WalkStep.Kind.FENCE)::contains)) {
+            return obstacleWithout(visited.getFirst().node());
+        }
         return first(HealthReport.of(paths, DAEMON_LIMIT, System.currentTimeMillis()).health().problems());
     }
 
