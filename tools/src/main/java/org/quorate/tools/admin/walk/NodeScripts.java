@@ -31,12 +31,17 @@ record NodeScripts(String node) {
             setsid sh -c 'sleep 2; reboot' < /dev/null > /dev/null 2>&1 &
             """;
     private static final String UNFIRED = "/var/lib/cluster/watchdog.unfired";
-    /** The timer that stands in for a dead device goes on before the others' wait is over. */
+    /**
+     * The marker is absent only while nothing but the device can reset the node. The timer that stands in for a dead
+     * device still acts before the others' wait is over.
+     */
     private static final String STARVE = """
             cman_tool status | grep -q '^Flags:.*Watchdog' || { echo "its watchdog is not armed" >&2; exit 1; }
-            rm -f %1$s; sync /var/lib/cluster
-            setsid sh -c 'sleep 1; kill -s STOP "$@"; sleep %2$d; : > %1$s; timeout 1 sync %1$s; kill -s CONT "$@"' \\
-                sh $(cat /run/cluster/cmand.pid) %3$s < /dev/null > /dev/null 2>&1 &
+            : > %1$s && sync /var/lib/cluster || exit
+            setsid sh -c 'sleep 1; kill -s STOP $0; sleep 0.1
+                %3$s && rm %1$s && sync /var/lib/cluster &
+                sleep %2$d; : > %1$s; timeout 1 sync /var/lib/cluster
+                sleep 10; kill -s CONT $0' $(cat /run/cluster/cmand.pid) < /dev/null > /dev/null 2>&1 &
             """;
 
     void requireReachable() throws IOException {
@@ -66,10 +71,11 @@ record NodeScripts(String node) {
         run(REBOOT);
     }
 
-    /** Stops the feeding of the watchdog. To try the device alone, the process {@code reset-timer} stands still too. */
+    /** Stops the feeding of the watchdog. To try the device alone, {@code reset-timer} is postponed. */
     void starveWatchdog(WatchdogConfig watchdog, boolean deviceAlone) throws IOException {
-        run(STARVE.formatted(UNFIRED, watchdog.timeout().multipliedBy(2).toSeconds() + 1,
-                deviceAlone ? "$(pgrep --ns $$ --nslist pid -x reset-timer)" : ""));
+        long limit = watchdog.timeout().multipliedBy(2).toSeconds();
+        run(STARVE.formatted(UNFIRED, limit,
+                deviceAlone ? "/usr/lib/quorate/reset-timer --postpone " + (limit + 1) : "true"));
     }
 
     /** Fails if the node has outlived the timeout of its watchdog. */
