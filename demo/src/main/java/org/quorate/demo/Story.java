@@ -64,7 +64,8 @@ final class Story {
         await("the first test of the fence devices",
                 () -> other(owner).run("test", "-e", "/var/lib/cluster/fenced.devices").success());
         event(System.nanoTime(), other(owner) + " has tested the power switch, and is ready to take over.");
-        show(owner, "clustat");
+        show(owner, "quorate status");
+        show(owner, "quorate check");
         return owner;
     }
 
@@ -88,7 +89,7 @@ final class Story {
         }
         event(back.nanos(), "The service answers from " + survivor + ".");
         narrator.clientWaited(Duration.ofMillis(client.silenceMillis(back)));
-        show(survivor, "clustat");
+        show(survivor, "quorate status");
 
         begin("An administrator switches " + victim + " on again");
         victim.powerOn();
@@ -115,6 +116,7 @@ final class Story {
 
     private void moveBack(Client client, Blade from, Blade to) throws TimeoutException {
         begin("An administrator moves the service back to " + to);
+        narrator.say("The commands of Red Hat Cluster Suite work as well.");
         narrator.say("[root@" + to + "]# clusvcadm -r AMHA -m " + node(to));
         to.run(LIMIT, "clusvcadm", "-r", "AMHA", "-m", node(to)).out().lines().forEach(narrator::say);
         Client.Seen there = answerFrom(client, to);
