@@ -7,7 +7,8 @@
   changed_when: false
   failed_when: false
 
-# They come last, so that their services move to nodes that are upgraded already.
+# They come last, so that their services move to nodes that are upgraded already. That is the order of
+# "quorate node patch", which the release that is being replaced may lack.
 - name: Upgrade one node after the other
   vars:
     _quorate_owners: >-

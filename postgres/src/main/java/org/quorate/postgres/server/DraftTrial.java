@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.data.DataDirectory;
@@ -42,8 +43,8 @@ public record DraftTrial(Resource resource, SharedSettings draft) {
         var fault = new ConfigTrial(resource, programs, version).fault(config.sources().given(), Optional.of(rules),
                 true);
         if (fault.isPresent()) {
-            return List.of("lacks configuration that satisfies " + programs.of(version, "postgres") + " ("
-                    + fault.get().replace(resource.work() + "/", "") + ")");
+            return List.of("lacks valid configuration with this change; " + programs.of(version, "postgres")
+                    + " says: " + withoutScratchFiles(fault.get().replace(resource.work() + "/", "")));
         }
         var server = Postmaster.of(resource.data()).filter(one -> one.status().equals("ready"));
         if (server.isEmpty()) {
@@ -52,6 +53,12 @@ public record DraftTrial(Resource resource, SharedSettings draft) {
         try (var sql = new Sql(server.get(), resource.user(), Duration.ofSeconds(5))) {
             return effects(new Queries(sql, version), config, names);
         }
+    }
+
+    /** The administrator has never seen the files in which the draft is tried. */
+    private static String withoutScratchFiles(String fault) {
+        return fault.replaceAll("( in|;( line \\d+ of)? configuration) file \"(hba-)?"
+                + Pattern.quote(ConfigSources.SHARED) + "\"( line \\d+| contains errors)?", "");
     }
 
     /** Whether the first of these rules that is about the supervisor's own login asks for more than its user. */

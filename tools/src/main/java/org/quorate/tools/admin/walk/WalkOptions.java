@@ -104,7 +104,8 @@ public final class WalkOptions {
         WalkReport report;
         try (var session = LockSession.open(active.paths().socket("dlmd"), WalkNote.ATTRIBUTE, 0, _ -> { });
                 var _ = session.tryAcquire("walk", LockMode.EX, LOCK_WAIT).orElseThrow(() ->
-                        new IOException("a drill or patch is running; wait for it, or end it with Ctrl-C"))) {
+                        new IOException("a drill or patch is running, or waits for its confirmation;"
+                                + " wait for it, or end it with Ctrl-C"))) {
             report = walk(active, status, new WalkRequest(mode, services, nodes, command), settle);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);

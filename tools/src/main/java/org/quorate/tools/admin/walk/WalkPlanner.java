@@ -66,6 +66,9 @@ final class WalkPlanner {
     private void planMoves() throws IOException {
         var named = new ArrayList<String>();
         for (String service : request.services()) {
+            if (active.names().findService(service).isEmpty() && status.has(service)) {
+                throw new WrongInput(service + " is a node, not a service; use --node " + service);
+            }
             named.add(Names.nameOf(active.names().service(service)).text());
         }
         for (var service : owned().filter(one -> named.isEmpty() || named.contains(one.name())).toList()) {
