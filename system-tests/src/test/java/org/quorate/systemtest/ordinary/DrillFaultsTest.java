@@ -83,6 +83,62 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
+    void anOcfAgentThatLacksAFileIsFound() {
+        cluster.nodes().forEach(node -> sh(node, """
+                mkdir -p /usr/lib/ocf/resource.d/site && cd /usr/lib/ocf/resource.d
+                sed '1a [ "$1" != start ] || [ -e /etc/licence ] || exit 1' heartbeat/Dummy > site/Dummy
+                chmod +x site/Dummy"""));
+        sh(node(1), "touch /etc/licence");
+        quorate(1, 0, "service add shop ocf:site:Dummy name=licensed");
+        try {
+            assertThat(quorate(1, 2, "drill node2")).contains("use --node node2");
+            assertThat(quorate(1, 1, "drill --force")).contains("run shop on node2, has failed", "licensed");
+            assertThat(owner()).isEqualTo(node(1));
+        } finally {
+            update(PLAIN, "");
+        }
+    }
+
+    @Test
+    void aDeadLinkAndADeviceOnItsNodesPowerAreNotFound() {
+        cluster.nodes().forEach(node -> sh(node, """
+                cat > /usr/sbin/fence_onboard <<'END'
+                #!/bin/sh
+                [ $# = 0 ] || exec fence_bladecenter "$@"
+                options=$(cat)
+                ping -qc 1 "node$(echo "$options" | sed -n s/^blade=//p)" && echo "$options" | fence_bladecenter
+                END
+                chmod +x /usr/sbin/fence_onboard"""));
+        update(PLAIN.replace("fence_bladecenter", "fence_onboard")
+                .replace("<script ", "<ip address='192.168.100.100'/><script "), "");
+        try {
+            sh(node(2), "nft 'table ip dead { chain in { type filter hook input priority 0; iifname bond0 drop; }; }'");
+            assertThat(node(1).run("ping", "-c", "1", "-W", "1", "192.168.100.22").success()).isFalse();
+            cluster.awaitWell();
+            quorate(1, 0, "drill --node node2 --force");
+            quorate(1, 0, "drill --fence --node node2 --force");
+        } finally {
+            sh(node(2), "nft flush ruleset");
+            update(PLAIN, "");
+        }
+    }
+
+    @Test
+    void noNodeIsCrashedIfAnEventScriptWouldDecide() {
+        cluster.nodes().forEach(node -> sh(node, "printf '#!/bin/sh\\n' | install /dev/stdin /etc/cluster/place"));
+        update(PLAIN.replace("<rm stop_failure=\"fence\">", "<rm stop_failure='fence' central_processing='1'>"
+                + "<events><event name='place' file='/etc/cluster/place'/></events>"), "");
+        try {
+            var run = cluster.service().run();
+            assertThat(quorate(2, 1, "drill --crash --node node1 --force"))
+                    .contains("effect on some services is unknown");
+            assertThat(cluster.service().run()).isEqualTo(run);
+        } finally {
+            update(PLAIN, "");
+        }
+    }
+
+    @Test
     void swappedPlugsAreFound() {
         update(PLAIN.replace("blade='2'", "blade='x'").replace("blade='3'", "blade='2'").replace("'x'", "'3'"), "");
         cluster.awaitWell();
