@@ -56,6 +56,8 @@ nav:
   - Recipes:
       - Overview: recipes/README.md
       - recipes/nginx.md
+      - recipes/haproxy.md
+      - recipes/mariadb.md
       - recipes/podman.md
       - recipes/tomcat.md
       - recipes/cloud.md

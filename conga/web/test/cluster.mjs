@@ -9,6 +9,7 @@ import {
   confirm,
   enrol,
   enrolAll,
+  inBothLanguages,
   installScripts,
   PASSWORD,
   script,
@@ -80,7 +81,7 @@ async function fitsThreeNodesOnALaptop() {
     await page.setViewportSize({ width, height: 800 });
     assert.equal(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth), 0);
   }
-  await inspect('laptop');
+  await inBothLanguages('laptop');
   await page.setViewportSize(before);
 }
 

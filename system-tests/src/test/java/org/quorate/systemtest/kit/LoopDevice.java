@@ -39,6 +39,12 @@ public record LoopDevice(Path path, FileChannel holder) implements AutoCloseable
         return device;
     }
 
+    /** Gives it a size such as {@code 1G}. Its file must be one of this machine. */
+    public void resize(String size) {
+        Output.of(Duration.ofSeconds(30), List.of("sh", "-ec",
+                "truncate -s $1 \"$(losetup -nO BACK-FILE $0)\"; losetup -c $0", path.toString(), size)).text();
+    }
+
     /** Shows it below a host's root, where the search for labels finds none of the machine's own devices. */
     public void attachTo(Host host) throws IOException {
         for (var folder : List.of("dev", "sys/class/block")) {

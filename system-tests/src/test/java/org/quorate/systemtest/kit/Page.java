@@ -3,18 +3,23 @@ package org.quorate.systemtest.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.util.ArrayDeque;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The commands of a page of the documentation: the lines of its code blocks that begin with a prompt, such as
- * {@code node1# clustat}, each with the document that it reads up to the word END. Other lines are what is printed.
+ * {@code node1# clustat}, each with the document that it reads up to the word END. The lines up to the next prompt or
+ * paragraph are its {@link ShownOutput}.
  */
 public record Page(String text, List<Command> commands) {
+    private static final Path RECORD = Build.HOME.resolve("system-tests/target/guides.txt");
     private static final Pattern PROMPT = Pattern.compile(" {4,6}([a-z0-9]+)# (.*)");
 
     /**
@@ -29,32 +34,36 @@ public record Page(String text, List<Command> commands) {
             return Integer.parseInt(where.substring("node".length()));
         }
 
-        /** A command of Getting started without node3, in whose place node2 takes the service. */
+        /**
+         * A command of Getting started without node3, in whose place node2 takes the service. The page shows the output
+         * of three nodes, so only the rows of the two members and the last line still apply.
+         */
         public Command forTwoNodes() {
+            var lines = printed.stream().filter(shown -> !shown.equals(ShownOutput.OMISSION)).toList();
             return new Command(heading, where.replace("node3", "node2"),
                     line.replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
-                    printed.stream().filter(shown -> !shown.startsWith("node3"))
-                            .map(shown -> shown.replace("node3", "node2")).toList());
+                    lines.stream().filter(shown -> shown.matches("node[12] +member.*") || shown.equals(lines.getLast()))
+                            .flatMap(shown -> Stream.of(ShownOutput.OMISSION, shown.replace("node3", "node2"),
+                                    ShownOutput.OMISSION)).toList());
         }
 
-        /** The page shortens output: the words of each of its lines must appear, in order, in one printed line. */
+        /** Whether the page shows this output, or none at all. */
         public boolean isShownIn(String output) {
-            return printed.stream().allMatch(shown -> output.lines().anyMatch(line -> hasInOrder(line, shown)));
+            return printed.isEmpty() || new ShownOutput(printed).matches(output);
         }
 
-        /** Fails unless {@link #isShownIn} holds. */
+        /** Records the output for the page's author. Fails unless {@link #isShownIn} holds. */
         public void assertShownIn(String output) {
-            assertThat(output).as("%s", this).matches(this::isShownIn, "has the words of " + printed);
-        }
-
-        private static boolean hasInOrder(String line, String words) {
-            var wanted = new ArrayDeque<>(List.of(words.split(" ")));
-            for (String word : line.split("[ ,]+")) {
-                if (word.equals(wanted.peek())) {
-                    wanted.remove();
-                }
+            boolean same = isShownIn(output);
+            try {
+                Files.writeString(RECORD, heading + (same ? "" : " (DIFFERS)") + "\n\n" + (this + "\n" + output)
+                        .indent(4) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
-            return wanted.isEmpty();
+            assertThat(same || Boolean.getBoolean("quorate.record"))
+                    .withFailMessage("%s%n%s%nbut the page shows%n%s", this, output, String.join("\n", printed))
+                    .isTrue();
         }
 
         @Override
@@ -68,9 +77,11 @@ public record Page(String text, List<Command> commands) {
         List<Command> commands = new ArrayList<>();
         String heading = "";
         boolean document = false;
+        boolean output = false;
         String text = Files.readString(Build.HOME.resolve("docs").resolve(name));
         for (String line : text.replaceAll("(?ms)^```.*?^```", "").lines().toList()) {
             Matcher prompt = PROMPT.matcher(line);
+            output = prompt.matches() || output && (line.isBlank() || line.startsWith("    "));
             if (document) {
                 Command last = commands.removeLast();
                 commands.add(new Command(heading, last.where(), last.line() + "\n" + line.substring(4),
@@ -81,7 +92,7 @@ public record Page(String text, List<Command> commands) {
             } else if (prompt.matches()) {
                 commands.add(new Command(heading, prompt.group(1), prompt.group(2), new ArrayList<>()));
                 document = line.endsWith("<<'END'") || line.endsWith("\\");
-            } else if (line.startsWith("    ") && !commands.isEmpty() && commands.getLast().heading().equals(heading)) {
+            } else if (output && !line.isBlank()) {
                 commands.getLast().printed().add(line.strip());
             }
         }

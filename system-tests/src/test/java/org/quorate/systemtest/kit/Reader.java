@@ -54,12 +54,13 @@ public record Reader(Machines machines, int nodes) {
     private void check(Page.Command command, UnaryOperator<String> shell) {
         var shown = new Page.Command(command.heading(), command.where(), command.line(),
                 command.printed().stream().map(machines.platform()::adapted).toList());
-        Runnable once = () -> shown.assertShownIn(shell.apply("exec 2>&1; " + command.line()));
+        String line = "exec 2>&1; " + command.line();
         if (command.line().matches("(?s)(clustat|curl|quorate status)\\b.*")) {
-            Polling.await(command.toString(), LIMIT, Duration.ofMillis(500)).pollDelay(Duration.ZERO)
-                    .ignoreException(IllegalStateException.class).untilAsserted(once::run);
+            shown.assertShownIn(Polling.await(command.toString(), LIMIT, Duration.ofMillis(500))
+                    .pollDelay(Duration.ZERO).ignoreException(IllegalStateException.class)
+                    .until(() -> shell.apply(line), shown::isShownIn));
         } else {
-            once.run();
+            shown.assertShownIn(shell.apply(line));
         }
     }
 }

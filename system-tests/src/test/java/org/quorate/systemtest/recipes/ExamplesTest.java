@@ -14,7 +14,8 @@ import org.quorate.systemtest.kit.Page;
 /** The XML of the guides gets neither an error nor a warning from the validator. */
 class ExamplesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"nginx", "tomcat", "cloud", "virtual-machine", "postgresql-lvm", "nfs", "drbd"})
+    @ValueSource(strings = {"nginx", "haproxy", "mariadb", "tomcat", "cloud", "virtual-machine", "postgresql-lvm",
+            "nfs", "drbd"})
     void servicesAreValid(String recipe) throws IOException {
         assertValid(Page.of("fencing.md").block("xml"), 3,
                 "<rm>" + Page.of("recipes/" + recipe + ".md").block("xml") + "</rm>");

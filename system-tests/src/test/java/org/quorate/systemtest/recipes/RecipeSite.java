@@ -80,7 +80,12 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
     /** Follows a recipe from its preparation to its failover test. */
     void follow(String recipe) throws IOException {
         var page = Page.of("recipes/" + recipe);
-        for (var command : page.commands()) {
+        follow(page, page.commands());
+    }
+
+    /** Runs commands that add the service of this page. */
+    void follow(Page page, List<Page.Command> commands) throws IOException {
+        for (var command : commands) {
             if (command.line().startsWith("quorate config apply")) {
                 addService(machines().platform().adapted(page.block("xml")));
             }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Page;
 
 /** Runs every command of the recipes that need no kernel of their own. The logs are in {@code target/recipes}. */
 @Tag("installed")
@@ -18,6 +19,57 @@ class RecipesTest implements RecipeCases {
     @Override
     public RecipeSite boot(String name, int machines, String unit) throws Exception {
         return RecipeSite.boot(folder, name, machines, 2, unit);
+    }
+
+    @Test
+    void mariadbOnASharedDisk() throws Exception {
+        Needs.programs("mariadbd", "mkfs.ext4");
+        try (var site = boot("mariadb", 2, "mariadb.service")) {
+            site.disk().resize("1G");
+            site.createCluster();
+            site.follow("mariadb.md");
+            RecipeCases.assertOnlyNode2RunsTheUnit(site);
+        }
+    }
+
+    @Test
+    void haproxyBeforeAWebServer() throws Exception {
+        Needs.programs("haproxy", "nginx");
+        try (var site = boot("haproxy", 3, "haproxy.service")) {
+            site.createCluster();
+            var machines = site.machines();
+            // Debian's unit mounts the journal's socket, which these machines lack.
+            machines.everywhere("touch /dev/log");
+            machines.sh(machines.machine(3), "nft flush ruleset; echo hello > /var/www/html/index.html; systemctl start"
+                    + " nginx");
+            site.follow("haproxy.md");
+            RecipeCases.assertOnlyNode2RunsTheUnit(site);
+        }
+    }
+
+    @Test
+    void aRunningApplicationIsAdoptedAndThenRestoredByHand() throws Exception {
+        Needs.programs("nginx", "mkfs.ext4");
+        try (var site = boot("by-hand", 2, "nginx.service")) {
+            site.createCluster();
+            var machines = site.machines();
+            var nginx = Page.of("recipes/nginx.md");
+            site.reader().follow(nginx.section("Prepare"));
+            machines.sh(machines.machine(2), """
+                    set -e
+                    mount /dev/disk/by-id/wwn-0x6001405a /srv/www
+                    mkdir /srv/www/html && echo hello > /srv/www/html/index.html
+                    tar -czf /root/www.tar.gz -C /srv/www html && echo damaged > /srv/www/html/index.html
+                    ip address add 192.168.100.30/24 dev bond0
+                    systemctl enable --now nginx""");
+            String pid = machines.sh(machines.machine(2), "cat /run/nginx.pid");
+
+            var tasks = Page.of("work-by-hand.md");
+            site.follow(nginx, tasks.section("Bring a running application under the cluster"));
+            assertThat(machines.sh(machines.machine(2), "cat /run/nginx.pid")).as("not restarted").isEqualTo(pid);
+            site.reader().follow(tasks.section("Restore data by hand"));
+            assertThat(machines.twice()).isEmpty();
+        }
     }
 
     @Test

@@ -48,8 +48,8 @@ class PostgresCommandsTest {
         disk = LoopDevice.create(folder.resolve("disk"));
         nodes = new Nodes(folder, "postgres-commands");
         nodes.awaitBoot();
-        Output.of(Duration.ofMinutes(1), List.of("sh", "-ec", "truncate -s 1G \"$0\"; losetup -c $1; mkfs.ext4 -qF $1",
-                folder + "/disk", disk.path().toString())).text();
+        disk.resize("1G");
+        Output.of(Duration.ofMinutes(1), List.of("mkfs.ext4", "-qF", disk.path().toString())).text();
         nodes.sh(1, "cp -a " + DATA + " /var/tmp/data; mount " + disk.path() + " " + DATA + "; cp -aT /var/tmp/data "
                 + DATA);
         PostgresRecipe.setUp(nodes, "stall_timeout='40'");
@@ -83,7 +83,8 @@ class PostgresCommandsTest {
     @Test
     @Order(1)
     void oneCommandTriesAndAppliesSettings() throws IOException {
-        assertThat(quorate(2, "postgres set db work_mem=64mb")).hasLineCount(1).contains("Valid units");
+        assertThat(quorate(2, "postgres set db work_mem=64mb")).hasLineCount(1).contains("Valid units")
+                .doesNotContain("from-cluster");
         assertThat(quorate(4, "service set db main 'hba=host all all 10.0.0.1 md5'")).contains("node2", "IP mask");
         for (var command : Page.of(PAGE).section("Settings and access rules")) {
             command.assertShownIn(quorate(0, command.line().substring("quorate ".length())));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Together;
 
 /**
@@ -27,8 +28,10 @@ class PostgresRecipeTest {
         try (var nodes = new Nodes(folder, "postgres")) {
             PostgresRecipe.setUp(nodes);
             var running = Page.of(PAGE).section("Running it");
-            nodes.await("the page's status",
-                    () -> running.getFirst().isShownIn(nodes.run(1, running.getFirst().line()).out()));
+            for (var status : List.of(running.getFirst(), Page.of("../README.md").commands().getFirst())) {
+                Polling.await("the page's status", Duration.ofMinutes(3), Duration.ofMillis(500))
+                        .until(() -> nodes.run(1, status.line()).out(), status::isShownIn);
+            }
             try (var commits = new Commits(nodes)) {
                 var pause = commits.pauseDuring(() -> nodes.sh(1, running.getLast().line()));
                 System.out.println("switchover: " + pause.toMillis() + " ms without commits");

@@ -1,0 +1,32 @@
+package org.quorate.systemtest.kit;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The output that a page shows for a command. It must be all of the real output, line by line, unless three dots mark
+ * an omission: of lines if they stand alone, and otherwise of words. Times, spacing and reports of a wait may differ.
+ */
+record ShownOutput(List<String> lines) {
+    static final String OMISSION = "...";
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?"
+            + "|\\b\\d+(\\.\\d+)? (ms|s|min|h)\\b");
+
+    boolean matches(String output) {
+        return Pattern.matches(comparable(lines.stream()).map(ShownOutput::pattern).collect(Collectors.joining()),
+                comparable(output.lines()).map(line -> " " + line + "\n").collect(Collectors.joining()));
+    }
+
+    private static String pattern(String line) {
+        return line.equals(OMISSION) ? "(?s:.*\n)?" : Stream.of(line.split(" "))
+                .map(word -> word.equals(OMISSION) ? "(?: .*)?" : " " + Pattern.quote(word))
+                .collect(Collectors.joining("", "", "\n"));
+    }
+
+    private static Stream<String> comparable(Stream<String> lines) {
+        return lines.filter(line -> !line.isBlank() && !line.contains(": still waiting: "))
+                .map(line -> TIME.matcher(line.strip().replaceAll("\\s+", " ")).replaceAll("TIME"));
+    }
+}
