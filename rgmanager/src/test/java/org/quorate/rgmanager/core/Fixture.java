@@ -77,6 +77,8 @@ public final class Fixture {
         reader.add("script.sh", Xml.parse(SCRIPT));
         reader.add("vm.sh", Xml.parse(VM));
         reader.add("db.sh", Xml.parse(DB));
+        reader.add("quietdb.sh", Xml.parse(DB.replace("\"db\"", "\"quietdb\"").replace("</actions>",
+                "</actions><special tag='rgmanager'><attributes quiet_demote='1'/></special>")));
         reader.addOcf(new OcfName("test", "Web"), "/test/Web", Optional.of(Xml.parse(WEB)), List.of());
         return reader.rules();
     }

@@ -17,13 +17,18 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
-/** The agent of a replicated database, type {@code db}. It asserts what agents rely on, whenever it is called. */
+/**
+ * The agent of a replicated database, type {@code db} or {@code quietdb}. It asserts what agents rely on, whenever it
+ * is called.
+ */
 final class SimulatedDatabases {
     private static final String META = "OCF_RESKEY_CRM_meta_";
 
     /** Such as {@code n2 pre promote} or {@code n2 promote}, in the order in which the calls began; no checks. */
     final List<String> calls = new ArrayList<>();
-    /** The variables of the latest of each of those. */
+    /** The same with the checks, as {@code n2 status}. */
+    final List<String> callsAndChecks = new ArrayList<>();
+    /** The variables of the latest of each of the calls. */
     final Map<String, Map<String, String>> variables = new TreeMap<>();
     /** The score that each node's agent sets in its checks; 10 unless given. An empty one is deleted. */
     final Map<Integer, String> scores = new TreeMap<>();
@@ -55,6 +60,7 @@ final class SimulatedDatabases {
                     + " " + environment.get(META + "notify_operation") : agent.operation()));
             variables.put(calls.getLast(), environment);
         }
+        callsAndChecks.add(agent.operation().equals("status") ? "n" + node.id + " status" : calls.getLast());
         if (agent.operation().equals("promote")) {
             assertThat(promoted()).as("promoted beside n%d", node.id).isSubsetOf(node.id);
             state(node).add("promoted");

@@ -223,7 +223,7 @@ public final class World {
             case ServicesEffect.TakeArrival(var vm, long number) -> locks.takeArrival(node, vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(node, vm);
             case ServicesEffect.TryArrival(var vm, long number) -> locks.tryArrival(node, vm, number);
-            case ServicesEffect.RunTheAgent run when run.agent().type().equals("db") -> databases.run(node, run);
+            case ServicesEffect.RunTheAgent run when run.agent().type().endsWith("db") -> databases.run(node, run);
             case ServicesEffect.RunTheAgent run -> agents.run(node, run);
             case ServicesEffect.EndTheAgent(var service) -> {
                 agents.cancel(node, service);

@@ -39,6 +39,11 @@ public record Plan(ServiceName service, List<Integer> active, List<Integer> mast
         return nodes == null ? List.of() : nodes.stream().distinct().sorted().toList();
     }
 
+    /** Whether it only hands the primary's role from one running instance to another. */
+    public boolean switchesOver() {
+        return !demote.isEmpty() && !promote.isEmpty() && !demote.equals(promote) && stop.isEmpty() && start.isEmpty();
+    }
+
     public List<Integer> nodes(Step step) {
         return switch (step) {
             case DEMOTE -> demote;

@@ -16,6 +16,8 @@ import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.Role;
+import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.wording.Phrase;
 
 /** The primary and the instances of one service, as the records and attributes show them now. */
@@ -149,5 +151,12 @@ record Instances(CoreContext context, ServiceName service) {
         return promotion().againstAll().orElseGet(() -> nodes(node -> node != primary()).stream()
                 .flatMap(node -> againstPromotion(node).map(why -> context.nameOf(node) + ": " + why).stream())
                 .collect(Collectors.joining("; ")));
+    }
+
+    /** Whether no agent of an instance needs a check or a notification after a demotion. */
+    boolean demoteQuietly() {
+        return context.configuration().root(on(context.self())).filter(root -> root.subtree()
+                .filter(use -> use.role() == Role.REPLICA || RunAgent.of(use, "notify", 0).isPresent())
+                .allMatch(use -> use.resource().rule().quietDemotion())).isPresent();
     }
 }

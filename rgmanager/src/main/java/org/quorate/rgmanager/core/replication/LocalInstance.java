@@ -36,6 +36,10 @@ import org.quorate.wire.internal.DecisionKind;
 final class LocalInstance {
     /** Some agents elect in their checks, so those come this often while there is no primary. */
     private static final Duration ELECTION = Duration.ofSeconds(1);
+    /**
+     * Clients wait during a switchover, and a check would hold up its next call. So none begins this soon after one.
+     */
+    private static final Duration NEXT_CALL = Duration.ofSeconds(1);
 
     private final CoreContext context;
     private final Workers workers;
@@ -54,6 +58,8 @@ final class LocalInstance {
     private boolean primaryTold;
     /** Whether all promotions of the primary's current or last start have succeeded. */
     private boolean promoted;
+    /** Present exactly while the instance's checks are held for a switchover. */
+    private Optional<Moment> heldUntil = Optional.empty();
 
     LocalInstance(Instances instances, Workers workers, PeerCalls peers, AttributeWrites attributes) {
         this.instances = instances;
@@ -77,6 +83,11 @@ final class LocalInstance {
 
     /** The coordinator asks for a call of a plan. */
     void asked(PeerCalls.Key key, GroupMessage.Ask ask, PlanCall call) {
+        if (call.plan().switchesOver()) {
+            heldUntil = Optional.of(context.now().plus(NEXT_CALL));
+            workers.of(instance).checks().hold();
+            context.wake(NEXT_CALL, new ServicesEvent.PlanDue(service));
+        }
         switch (call.phase()) {
             case PRE, POST -> workers.of(instance).configuration().filter(_ -> instances.runs(context.self()))
                     .ifPresentOrElse(by -> notifications.begin(call, by, () -> answer(key, ServiceResult.SUCCESS)),
@@ -109,8 +120,10 @@ final class LocalInstance {
         } else if (job.request() == ServiceRequest.START_REMOTE && failed
                 && (unit.equals(instance) ? !instances.runs(context.self()) : hasFailedToPromote())) {
             setFault(instance, Optional.of(answer.why()));
-        } else if (context.agreed() && !context.ending()) {
-            // A start sets the score, and a demotion may have stopped the resource.
+        } else if (context.agreed() && !context.ending()
+                && (heldUntil.isEmpty() || job.request() != ServiceRequest.START_REMOTE
+                        && !instances.demoteQuietly())) {
+            // A start sets the score. A demotion may have stopped the resource or left it promoted, which cannot wait.
             workers.of(instance).checks().checkRoles();
         }
     }
@@ -151,6 +164,7 @@ final class LocalInstance {
     void look() {
         stopPrimaryFirst();
         definition.look();
+        releaseChecks();
         if (!context.agreed()) {
             return;
         }
@@ -168,6 +182,16 @@ final class LocalInstance {
         answerAwaited();
         followUnfrozenService();
         elect();
+    }
+
+    private void releaseChecks() {
+        if (heldUntil.filter(end -> !context.now().isBefore(end)).isPresent()) {
+            heldUntil = Optional.empty();
+            if (context.agreed() && !context.ending()) {
+                workers.of(instance).checks().checkRoles();
+            }
+            workers.of(instance).checks().release();
+        }
     }
 
     /**
@@ -219,7 +243,7 @@ final class LocalInstance {
             nextElection = context.now().plus(ELECTION);
             context.wake(ELECTION, new ServicesEvent.PlanDue(service));
             // A plan may be about to promote, and a check would only be in its way.
-            if (!begins && workers.of(instance).isIdle()) {
+            if (!begins && heldUntil.isEmpty() && workers.of(instance).isIdle()) {
                 workers.of(instance).checks().checkRoles();
             }
         }

@@ -137,7 +137,9 @@ final class PlanRun {
     }
 
     private void notifyInstances(Step step, Phase phase, Runnable then) {
-        askAll(instances.nodes(instances::runs), step, phase, then);
+        boolean needless = step == Step.DEMOTE && phase == Phase.POST && plan.switchesOver()
+                && instances.demoteQuietly();
+        askAll(needless ? List.of() : instances.nodes(instances::runs), step, phase, then);
     }
 
     private void askAll(List<Integer> nodes, Step step, Phase phase, Runnable then) {

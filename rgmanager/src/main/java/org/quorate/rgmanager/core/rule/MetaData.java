@@ -60,7 +60,8 @@ final class MetaData {
                 children(special), Math.max(maxInstances, 0),
                 unlessZero.test("init_on_add"), unlessZero.test("destroy_on_delete"), AgentApi.RGMANAGER,
                 List.of(), Optional.empty(), Optional.empty(), noOp,
-                attributes.attribute("probe").filter("1"::equals).isPresent()));
+                attributes.attribute("probe").filter("1"::equals).isPresent(),
+                attributes.attribute("quiet_demote").filter("1"::equals).isPresent()));
     }
 
     private static ParameterRule parameter(ConfigPath element) {

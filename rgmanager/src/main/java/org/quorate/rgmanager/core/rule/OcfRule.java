@@ -88,7 +88,7 @@ public final class OcfRule {
         var refusal = known.filter(one -> one.roles() == OcfRoles.NEEDED)
                 .map(_ -> OcfRoles.REFUSAL + "; " + OcfRoles.REMEDY);
         return new ResourceRule(OcfName.ELEMENT, agent, all, actions, List.of(), 0, true, true, AgentApi.OCF,
-                known.map(OcfMetaData::groups).orElse(List.of()), refusal, pidFile, false, false);
+                known.map(OcfMetaData::groups).orElse(List.of()), refusal, pidFile, false, false, false);
     }
 
     /**

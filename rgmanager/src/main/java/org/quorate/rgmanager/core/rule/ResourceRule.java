@@ -21,11 +21,12 @@ import org.quorate.agents.UniqueGroup;
  * @param pidFile         of an OCF agent: the default of its parameter for a pid file
  * @param noOp            whether the agent says that its operations do nothing and succeed
  * @param probes          whether the agent has the action {@code probe}
+ * @param quietDemotion   whether the agent verifies its demotion itself, and needs no notification of one
  */
 public record ResourceRule(String type, String agent, List<ParameterRule> parameters, List<ActionRule> actions,
         List<ChildRule> children, int maxInstances, boolean initOnAdd, boolean destroyOnDelete,
         AgentApi api, List<UniqueGroup> groups, Optional<String> refusal, Optional<String> pidFile, boolean noOp,
-        boolean probes) {
+        boolean probes, boolean quietDemotion) {
 
     public ResourceRule {
         parameters = List.copyOf(parameters);
@@ -47,6 +48,6 @@ public record ResourceRule(String type, String agent, List<ParameterRule> parame
 
     ResourceRule withParameters(List<ParameterRule> replaced) {
         return new ResourceRule(type, agent, replaced, actions, children, maxInstances, initOnAdd,
-                destroyOnDelete, api, groups, refusal, pidFile, noOp, probes);
+                destroyOnDelete, api, groups, refusal, pidFile, noOp, probes, quietDemotion);
     }
 }

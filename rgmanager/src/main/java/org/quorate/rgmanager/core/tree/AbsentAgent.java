@@ -26,7 +26,7 @@ final class AbsentAgent {
         var rule = new ResourceRule(element.name(), "", parameters, List.of(), List.of(), 0, true, true,
                 AgentApi.ABSENT, List.of(),
                 Optional.of("there is no resource agent " + element.name() + " on this node"), Optional.empty(),
-                false, false);
+                false, false, false);
         return new Resource(rule, attributes, List.of(), true);
     }
 

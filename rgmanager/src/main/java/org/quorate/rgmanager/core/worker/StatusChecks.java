@@ -31,6 +31,8 @@ public final class StatusChecks {
     private boolean timerSet;
     /** No trial begins before this. */
     private Moment nextTrial;
+    /** Whether only {@link #checkRoles} may begin a check. */
+    private boolean held;
 
     StatusChecks(ServiceName service, CoreContext context, Worker worker, JobQueue queue, StepRunner runner,
             OperatedTree tree) {
@@ -59,7 +61,7 @@ public final class StatusChecks {
 
     /** Begins a check ahead of its time after a sign of failure, if nothing else goes on. */
     void beginEarly() {
-        if (worker.isIdle() && early.take()) {
+        if (mayBegin() && early.take()) {
             worker.accept(Job.own(STATUS, 0, "a resource may have failed"));
         }
     }
@@ -67,9 +69,28 @@ public final class StatusChecks {
     /** It is time for a status check; while something else goes on, that will see to it. */
     public void due() {
         timerSet = false;
-        if (worker.isIdle()) {
+        beginDue();
+    }
+
+    private void beginDue() {
+        if (mayBegin()) {
             worker.accept(Job.own(STATUS, 0, "a status check is due"));
         }
+    }
+
+    private boolean mayBegin() {
+        return !held && worker.isIdle();
+    }
+
+    /** Puts the checks off until {@link #release}. One that runs goes on. */
+    public void hold() {
+        held = true;
+    }
+
+    /** Makes up for the checks that were put off. */
+    public void release() {
+        held = false;
+        beginDue();
     }
 
     /** Checks the resources that can be promoted, whatever their intervals. */
@@ -92,7 +113,7 @@ public final class StatusChecks {
 
     /** Tries the checks of those resources ahead of their time, because a command waits for them. */
     public void beginTrial(Moment since) {
-        if (worker.isIdle() && !context.now().isBefore(nextTrial)) {
+        if (mayBegin() && !context.now().isBefore(nextTrial)) {
             unchecked(since).forEach(use -> use.checks().wantTrial());
             worker.accept(Job.own(STATUS, 0, "a command waits for its check"));
             // A check that found no free slot has ended at once, and needs no rest.

@@ -361,6 +361,10 @@ public final class Worker {
     }
 
     public void agentEnded(AgentEnded ended) {
+        if (context.isUnit(service)) {
+            // A plan waits for the end of a promotion, which may come in the middle of a walk.
+            context.changes().touchWorker(service);
+        }
         switch (runner.waiting()) {
             case WaitCondition.Tree(var run, var then) ->
                     run.agentEnded(ended).ifPresent(r -> runner.go(then.apply(r)));

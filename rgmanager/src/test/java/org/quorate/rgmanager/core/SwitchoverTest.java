@@ -1,0 +1,75 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What happens while clients wait for a switchover from n1 to n3. */
+class SwitchoverTest {
+    private ServiceWorld cluster;
+    private SimulatedDatabases databases;
+
+    private void start(String agent) {
+        cluster = new ServiceWorld(false, "<service name='db' instances='all'><" + agent
+                + " name='pg' port='1'/><primary><ip address='10.0.0.1'/></primary></service>");
+        databases = cluster.world.databases;
+        cluster.pass(30);
+        cluster.act(RELOCATE, "db", 1);
+        cluster.pass(5);
+        databases.callsAndChecks.clear();
+    }
+
+    private List<String> between(String first, String last) {
+        var calls = databases.callsAndChecks;
+        return calls.subList(calls.indexOf(first), calls.indexOf(last));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db, 1, 3", "quietdb, 0, 0"})
+    void atMostTheDemotedInstanceIsCheckedUntilItIsOver(String agent, int checks, int notifications) {
+        for (int offset = 0; offset < 5; offset++) {
+            start(agent);
+            cluster.pass(offset);
+            cluster.world.durations.put("notify " + agent + ":pg", Duration.ofMillis(400));
+            cluster.act(RELOCATE, "db", 3);
+            cluster.pass(2);
+
+            var calls = between("n1 demote", "n3 post promote");
+            assertThat(calls).filteredOn(call -> call.endsWith("status")).hasSize(checks).isSubsetOf("n1 status");
+            assertThat(calls).filteredOn(call -> call.endsWith("post demote")).hasSize(notifications);
+            assertThat(List.of("n1", "n2", "n3")).allSatisfy(node -> assertThat(databases.callsAndChecks)
+                    .containsSubsequence(node + " post promote", node + " status"));
+        }
+    }
+
+    @Test
+    void checksGoOnDuringASlowPromotion() {
+        start("quietdb");
+        cluster.world.durations.put("promote quietdb:pg", Duration.ofSeconds(3));
+        cluster.act(RELOCATE, "db", 3);
+        assertThat(between("n3 promote", "n3 post promote")).contains("n1 status", "n2 status");
+    }
+
+    @Test
+    void replicasHearOfThePromotionBeforeTheContentHasStarted() {
+        start("db");
+        cluster.world.durations.put("start ip:10.0.0.1", Duration.ofSeconds(10));
+        cluster.act(RELOCATE, "db", 3);
+        assertThat(between("n3 promote", "n2 post promote")).noneMatch(call -> call.endsWith("status"));
+    }
+
+    @Test
+    void aDemotionThatOnlyClaimsSuccessMakesNoSecondPrimary() {
+        start("db");
+        cluster.world.exitCodes.put("demote db:pg on 1", 0);
+        cluster.act(RELOCATE, "db", 3);
+        cluster.pass(60);
+        assertThat(databases.calls).contains("n1 stop");
+        assertThat(databases.promoted()).hasSize(1);
+    }
+}
