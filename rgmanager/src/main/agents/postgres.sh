@@ -128,7 +128,7 @@ meta_data() {
     <action name="validate-all" timeout="5"/>
   </actions>
   <special tag="rgmanager">
-    <attributes ready="1"/>
+    <attributes ready="1" quiet_demote="1"/>
   </special>
 </resource-agent>
 XML
@@ -358,7 +358,11 @@ notify() {
 case ${1:-}:${OCF_RESKEY_CRM_meta_notify_type:-}-${OCF_RESKEY_CRM_meta_notify_operation:-} in
     promote:* | demote:* | reconfig:*) prepared "$1" ;;
     notify:pre-promote) prepared notify PRE_PROMOTE "${OCF_RESKEY_CRM_meta_notify_promote_uname:-}" ;;
-    notify:post-stop | notify:post-start | notify:post-promote) prepared notify CHANGED ;;
+    notify:post-promote)
+        [ "${OCF_RESKEY_CRM_meta_notify_promote_uname:-}" = "${OCF_RESKEY_CRM_meta_on_node:-?}" ] ||
+            prepared notify CHANGED
+        ;;
+    notify:post-stop | notify:post-start) prepared notify CHANGED ;;
     notify:*) ;;
     *) dispatch "$@" ;;
 esac

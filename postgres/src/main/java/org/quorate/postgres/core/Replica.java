@@ -98,8 +98,12 @@ final class Replica {
         boolean announced = round.call.action() == Call.Action.PRE_PROMOTE;
         boolean another = announced && !round.call.candidate().equals(round.self());
         yielded = !server.ours() && (announced ? another : yielded);
-        // With two nodes the next primary needs this one for its first commit. With more, the start can wait.
-        boolean needed = round.hasLeader() || yielded && (!announced || round.record().members().size() < 2);
+        // With two nodes the next primary needs this one for its first commit. With more, the start waits for a check.
+        boolean mayStart = round.call.isCheck() || round.record().members().size() < 2;
+        if (round.hasLeader() && !server.ours() && !mayStart) {
+            return round.succeed();
+        }
+        boolean needed = round.hasLeader() || yielded && mayStart;
         if (copy.isResumable() && !server.ours() && !(needed && server.is(Phase.ABSENT))) {
             return rest(round, copy);
         }

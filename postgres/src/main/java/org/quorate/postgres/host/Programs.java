@@ -17,10 +17,12 @@ public final class Programs {
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
     private final Resource resource;
+    private final SignalShell signals;
 
     /** For this resource. */
     public Programs(Resource resource) {
         this.resource = resource;
+        signals = new SignalShell(builder(SignalShell.COMMAND));
     }
 
     /** The path of a program of this major version of PostgreSQL. */
@@ -86,7 +88,7 @@ public final class Programs {
 
     /** Sends a signal, by its name. A process that is gone needs none. */
     public void signal(String name, long pid) throws IOException {
-        output("sh", "-c", "kill -s \"$1\" -- \"$2\" || ! kill -s 0 -- \"$2\"", "sh", name, Long.toString(pid));
+        signals.send(name, pid);
     }
 
     private ProcessBuilder builder(List<String> command) {

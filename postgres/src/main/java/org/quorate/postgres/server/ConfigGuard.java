@@ -111,7 +111,7 @@ final class ConfigGuard {
     /** The connection is quicker than a process. */
     private boolean isReadable(int version) {
         try {
-            return sessions.ask(Queries::files).mistake().isEmpty();
+            return sessions.ask(Queries::fileLines).stream().noneMatch(FileSettings.Line::blocksReload);
         } catch (IOException _) {
             return config.isReadable(version);
         }

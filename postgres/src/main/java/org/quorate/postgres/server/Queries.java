@@ -54,12 +54,16 @@ record Queries(Sql sql, int version) {
             "pg_read_binary_file(text, bigint, bigint, boolean)");
 
     FileSettings files() throws SQLException {
-        var lines = sql.rows(FILES, row -> new FileSettings.Line(row.getString(1), row.getString(2), row.getString(3),
-                row.getInt(4), row.getString(5)));
+        var lines = fileLines();
         var running = new TreeMap<String, String>();
         sql.rows(PENDING, row -> running.put(row.getString(1), row.getString(2)));
         running.keySet().removeIf(ServerConfig::isFixed);
         return new FileSettings(lines, running);
+    }
+
+    List<FileSettings.Line> fileLines() throws SQLException {
+        return sql.rows(FILES, row -> new FileSettings.Line(row.getString(1), row.getString(2), row.getString(3),
+                row.getInt(4), row.getString(5)));
     }
 
     /** The values in force of the settings that only a restart changes. */
