@@ -57,8 +57,9 @@ class SwitchoverTest {
 
     @Test
     void replicasHearOfThePromotionBeforeTheContentHasStarted() {
-        start("db");
+        start("quietdb");
         cluster.world.durations.put("start ip:10.0.0.1", Duration.ofSeconds(10));
+        cluster.world.durations.put("promote quietdb:pg", Duration.ofMillis(300));
         cluster.act(RELOCATE, "db", 3);
         assertThat(between("n3 promote", "n2 post promote")).noneMatch(call -> call.endsWith("status"));
     }

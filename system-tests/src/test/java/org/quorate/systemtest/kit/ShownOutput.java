@@ -26,7 +26,7 @@ record ShownOutput(List<String> lines) {
     }
 
     private static Stream<String> comparable(Stream<String> lines) {
-        return lines.filter(line -> !line.isBlank() && !line.contains(": still waiting: "))
+        return lines.filter(line -> !line.isBlank() && !line.matches("(.*: still waiting|Waiting for): .*"))
                 .map(line -> TIME.matcher(line.strip().replaceAll("\\s+", " ")).replaceAll("TIME"));
     }
 }

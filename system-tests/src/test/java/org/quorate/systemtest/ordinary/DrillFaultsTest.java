@@ -106,7 +106,8 @@ class DrillFaultsTest extends OnDrilledCluster {
                 #!/bin/sh
                 [ $# = 0 ] || exec fence_bladecenter "$@"
                 options=$(cat)
-                ping -qc 1 "node$(echo "$options" | sed -n s/^blade=//p)" && echo "$options" | fence_bladecenter
+                node=node$(echo "$options" | sed -nE 's/^(blade|plug|port)=//p' | head -n 1)
+                ping -qc 1 "$node" && echo "$options" | fence_bladecenter
                 END
                 chmod +x /usr/sbin/fence_onboard"""));
         update(PLAIN.replace("fence_bladecenter", "fence_onboard")
