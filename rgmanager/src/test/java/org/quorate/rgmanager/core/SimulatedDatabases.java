@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.time.Moment;
 
 /**
  * The agent of a replicated database, type {@code db} or {@code quietdb}. It asserts what agents rely on, whenever it
@@ -30,6 +31,8 @@ final class SimulatedDatabases {
     final List<String> callsAndChecks = new ArrayList<>();
     /** The variables of the latest of each of the calls. */
     final Map<String, Map<String, String>> variables = new TreeMap<>();
+    /** When it began. */
+    final Map<String, Moment> began = new TreeMap<>();
     /** The score that each node's agent sets in its checks; 10 unless given. An empty one is deleted. */
     final Map<Integer, String> scores = new TreeMap<>();
     /** Whether a demotion stops the database, as pgsql's does. */
@@ -59,6 +62,7 @@ final class SimulatedDatabases {
             calls.add("n" + node.id + " " + (agent.operation().equals("notify") ? environment.get(META + "notify_type")
                     + " " + environment.get(META + "notify_operation") : agent.operation()));
             variables.put(calls.getLast(), environment);
+            began.put(calls.getLast(), time.now());
         }
         callsAndChecks.add(agent.operation().equals("status") ? "n" + node.id + " status" : calls.getLast());
         if (agent.operation().equals("promote")) {

@@ -59,9 +59,9 @@ class SwitchoverTest {
     void replicasHearOfThePromotionBeforeTheContentHasStarted() {
         start("quietdb");
         cluster.world.durations.put("start ip:10.0.0.1", Duration.ofSeconds(10));
-        cluster.world.durations.put("promote quietdb:pg", Duration.ofMillis(300));
         cluster.act(RELOCATE, "db", 3);
-        assertThat(between("n3 promote", "n2 post promote")).noneMatch(call -> call.endsWith("status"));
+        assertThat(databases.began.get("n3 promote").until(databases.began.get("n2 post promote")))
+                .isLessThan(Duration.ofMillis(200));
     }
 
     @Test

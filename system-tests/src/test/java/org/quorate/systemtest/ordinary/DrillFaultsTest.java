@@ -28,7 +28,6 @@ class DrillFaultsTest extends OnDrilledCluster {
         a mistake in its configuration | start) echo "<b>bad</b> PASSW0RD" >&2; exit 1
         a missing program              | start) set -e; absent-helper
         a missing file on its storage  | start) set -e; cat /san/absent
-        a server that ends at once     | start) exit 0
         """)
     void aStartThatFailsOnOneNodeIsFound(String fault, String branch) {
         sh(node(2), "sed -i '1a case $1 in " + branch + ";; esac' /etc/init.d/job");
@@ -42,6 +41,20 @@ class DrillFaultsTest extends OnDrilledCluster {
         assertThat(sh(node(3), "cat /tmp/report")).contains("has failed").doesNotContain("PASSW0RD", "<b>");
 
         assertThat(quorate(3, 0, "drill --force --node node2")).contains("All steps have passed");
+    }
+
+    /** Its start succeeds, so the warning is of a failed check, which holds up the next drill. */
+    @Test
+    void aServerThatEndsAtOnceIsFound() {
+        sh(node(2), "sed -i '1a [ $1 != start ] || exit 0' /etc/init.d/job");
+        try {
+            assertThat(quorate(3, 1, "drill --force")).contains("run shop on node2, has failed", "status on script");
+        } finally {
+            sh(node(2), "sed -i 2d /etc/init.d/job");
+        }
+        assertThat(owner()).isEqualTo(node(1));
+        quorate(3, 0, "service clear shop");
+        quorate(3, 0, "drill --force --node node2");
     }
 
     @Test
