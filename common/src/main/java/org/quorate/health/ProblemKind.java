@@ -182,7 +182,7 @@ public enum ProblemKind {
     FENCE_DEVICE_UNTESTABLE(Severity.NOTICE, "Fence device {0} cannot be tested",
             "Only a real fencing shows whether it works. Drain a node and try quorate node fence on it, or use an"
                     + " agent that can be asked for the status."),
-    SERVICE_UNPROVEN(Severity.NOTICE, "{0} has not run {1} yet",
+    SERVICE_UNPROVEN(Severity.NOTICE, "{0} has not run {1} as it is defined now",
             "Only a start shows that the present definition works there. Run quorate drill."),
     FENCING_UNPROVEN(Severity.NOTICE, "Not every way to fence {0} has been tried",
             "Only a real fencing shows that the present settings hit the right machine. Run quorate drill --fence."),

@@ -42,6 +42,16 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void aSignalPrintsHowToGoOn() {
+        assertThat(sh(node(2), """
+                quorate drill --force > /tmp/drill 2>&1 &
+                until grep -qs '^Step 2' /tmp/drill; do sleep 0.1; done
+                kill $!; wait; cat /tmp/drill""")).contains("interrupted; repeat the command");
+        assertThat(quorate(3, 0, "drill --abort")).doesNotContain("interrupted;");
+        assertThat(owner()).isEqualTo(node(1));
+    }
+
+    @Test
     void aDrillOfTheServices() {
         quorate(1, 4, "drill");
         interruptEachStep(3, "drill --force");

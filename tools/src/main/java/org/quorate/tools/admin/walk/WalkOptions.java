@@ -155,6 +155,9 @@ public final class WalkOptions {
     private WalkReport finish(Walk walk, BiFunction<Result, String, WalkReport> ending) throws InterruptedException {
         var journal = walk.journal();
         String again = "quorate " + journal.command();
+        var hint = new Thread(() -> System.err.println("quorate: interrupted; repeat the command on any member to"
+                + " continue, or clean up with 'quorate drill --abort'"));
+        Runtime.getRuntime().addShutdownHook(hint);
         try {
             if (abort) {
                 journal.abort();
@@ -166,12 +169,22 @@ public final class WalkOptions {
             return ending.apply(Result.FAILED, Stream.concat(journal.failures().stream(),
                     Stream.of(unstored.getMessage()))
                     .collect(Collectors.joining("; ")) + "; to continue, run on any member: " + again);
+        } finally {
+            withdraw(hint);
         }
         if (!journal.failures().isEmpty()) {
             return ending.apply(Result.FAILED, String.join("; ", journal.failures()));
         }
         return journal.isAborted() ? ending.apply(Result.ABORTED, "It was aborted, and has cleaned up.")
                 : ending.apply(Result.PASSED, "All steps have passed.");
+    }
+
+    private static void withdraw(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            // The signal has ended the step too, and the hook runs already.
+        }
     }
 
     private void printPlan(Journal journal, List<String> notes) {
