@@ -43,8 +43,8 @@ public record Page(String text, List<Command> commands) {
             return new Command(heading, where.replace("node3", "node2"),
                     line.replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
                     lines.stream().filter(shown -> shown.matches("node[12] +member.*") || shown.equals(lines.getLast()))
-                            .flatMap(shown -> Stream.of(ShownOutput.OMISSION, shown.replace("node3", "node2"),
-                                    ShownOutput.OMISSION)).toList());
+                            .map(shown -> shown.replace(", node3", "").replace("node3", "node2"))
+                            .flatMap(shown -> Stream.of(ShownOutput.OMISSION, shown, ShownOutput.OMISSION)).toList());
         }
 
         /** Whether the page shows this output, or none at all. */
