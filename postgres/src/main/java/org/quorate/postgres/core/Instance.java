@@ -87,7 +87,9 @@ public final class Instance {
         var server = facts.server();
         var result = switch (call.action()) {
             case PROMOTE, STOP -> Step.Result.FAILURE;
-            case DEMOTE -> step instanceof Step.StopServer ? Step.Result.FAILURE : Step.Result.SUCCESS;
+            // No check follows the demotion in a switchover, so a server that still runs must fail it.
+            case DEMOTE -> step instanceof Step.StopServer || !server.is(Phase.ABSENT, Phase.STOPPING)
+                    ? Step.Result.FAILURE : Step.Result.SUCCESS;
             case START, STATUS, PRE_PROMOTE, CHANGED -> {
                 if (fault(server).isPresent() || step instanceof Step.StartServer) {
                     yield Step.Result.FAILURE;

@@ -70,6 +70,16 @@ class InstanceTest {
         assertThat(check(instance, facts)).doesNotContain(store);
     }
 
+    @Test
+    void aDemotionThatBreaksOffBesideARunningPrimaryFails() {
+        var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.PRIMARY,
+                Wiring.sending(Standbys.NONE, List.of()), Session.Replay.NONE);
+        var instance = new Instance(OPTIONS);
+        instance.begin(new Call(Call.Action.DEMOTE, "", 2, Moment.START));
+
+        assertThat(instance.failed(facts, new Step.Await(true), "unreadable").result()).isEqualTo(Step.Result.FAILURE);
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 900", "2, 500"})
     void receivedWalCountsOnlyOnTheRecordsTimeline(int recordsTimeline, long reached) {
