@@ -189,11 +189,11 @@ async function replacesTheMachine() {
 }
 
 async function showsWhatHasReallyWorked() {
-  await row(/^Fencing AMM .*has fenced/);
+  // The cluster's tests replace the one that has failed. A node that was off already proves no method.
+  await sh(1, 'quorate check --now || :');
+  await row(/^Fencing( AMM answered [^A]*){3}$/);
   await open('Fencing');
-  await row(/^amcluster3 .*has fenced/);
-  await row(/^amcluster1 .*has not fenced yet/);
-  await inspect('fence-proofs');
+  await row(/^amcluster3 .*has not fenced yet/);
   await open('Services', 'web');
   await see('runs now');
   await inspect('service-proofs');
@@ -302,6 +302,9 @@ async function fencesRemovesAndPurgesANode() {
   await see('offline');
   await open('Activity');
   await see('succeeded', page.getByRole('row').filter({ hasText: 'fence amcluster3' }));
+  await open('Fencing');
+  await row(/^amcluster3 .*has fenced/);
+  await inspect('fence-proofs');
   await request('on', 3);
   await sh(3, '/etc/init.d/ricci start');
   await open('Nodes', 'amcluster3');

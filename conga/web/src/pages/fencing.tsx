@@ -59,12 +59,30 @@ function recordTest(root: Tree, device: string, answers: Attributes[]) {
     testsOfFile.set(settingsOf(root, { node, device }), { node, device, state, atMs: Date.now() });
 }
 
-/** The latest tests of the draft's settings. */
-export const useProofs = () =>
-  useOptional(
+/** fenced's own tests that have passed, for the applied settings that the draft keeps. */
+function testsOfCluster(): Proof[] {
+  const atMs = live.value?.status.evidence.fenceTestedMs ?? 0;
+  if (atMs <= 0) return [];
+  const has = (kinds: RegExp, ...names: string[]) =>
+    live.value!.problems.some((one) => kinds.test(one.kind) && names.every((name) => one.names.includes(name)));
+  return nodesOf(activeRoot())
+    .flatMap((node) => devicesUsedBy(node).map((device) => ({ node: nameOf(node), device })))
+    .filter((use) => settingsOf(draftRoot(), use) === settingsOf(activeRoot(), use))
+    .filter(({ node }) => live.value!.status.nodes.some((one) => one.name === node && one.state === 'member'))
+    .filter(({ node, device }) => !has(FAILED_CHECK, node) && !has(/^fence-device-untestable$/, device))
+    .map((use) => ({ ...use, atMs, state: 'on' }));
+}
+
+/** The latest test of each of the draft's settings, whether the console or fenced has made it. */
+export function useProofs() {
+  const own = useOptional(
     async () => (isFile() ? proofsOfFile() : api<Proof[]>('GET', inCluster('/fence-proofs'))),
     draft.value!.revision + testsDone.value,
   );
+  if (!own || isFile()) return own;
+  const oldestFirst = [...own, ...testsOfCluster()].sort((one, other) => one.atMs - other.atMs);
+  return [...new Map(oldestFirst.map((one) => [JSON.stringify([one.node, one.device]), one])).values()];
+}
 
 /** The failed tests of the draft's fence settings, and fenced's failed checks of the settings that the draft keeps. */
 export function FenceWarnings() {
