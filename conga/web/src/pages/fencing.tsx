@@ -60,18 +60,10 @@ function recordTest(root: Tree, device: string, answers: Attributes[]) {
 }
 
 /** fenced's own tests that have passed, for the applied settings that the draft keeps. */
-function testsOfCluster(): Proof[] {
-  const atMs = live.value?.status.evidence.fenceTestedMs ?? 0;
-  if (atMs <= 0) return [];
-  const has = (kinds: RegExp, ...names: string[]) =>
-    live.value!.problems.some((one) => kinds.test(one.kind) && names.every((name) => one.names.includes(name)));
-  return nodesOf(activeRoot())
-    .flatMap((node) => devicesUsedBy(node).map((device) => ({ node: nameOf(node), device })))
-    .filter((use) => settingsOf(draftRoot(), use) === settingsOf(activeRoot(), use))
-    .filter(({ node }) => live.value!.status.nodes.some((one) => one.name === node && one.state === 'member'))
-    .filter(({ node, device }) => !has(FAILED_CHECK, node) && !has(/^fence-device-untestable$/, device))
-    .map((use) => ({ ...use, atMs, state: 'on' }));
-}
+const testsOfCluster = (): Proof[] =>
+  (live.value?.status.evidence.passedTests ?? [])
+    .filter((test) => settingsOf(draftRoot(), test) === settingsOf(activeRoot(), test))
+    .map((test) => ({ ...test, state: 'on' }));
 
 /** The latest test of each of the draft's settings, whether the console or fenced has made it. */
 export function useProofs() {

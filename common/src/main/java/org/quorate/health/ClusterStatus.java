@@ -75,7 +75,7 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
                 instances, new Evidence(evidence.configured(), evidence.causes(),
                         Stream.concat(evidence.findings().stream(), more.stream()).toList(), evidence.waits(),
-                        evidence.accepted(), evidence.fenceTestedMs(), evidence.proofs()));
+                        evidence.accepted(), evidence.fenceTestedMs(), evidence.proofs(), evidence.passedTests()));
     }
 
     /** Whether this node is a member. */

@@ -1,7 +1,9 @@
 package org.quorate.health;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.PassedTest;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.pulse.SilentDaemon;
 
@@ -98,7 +101,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 resources.services().ready(), resources.locked(), services, instances,
                 new Evidence(List.of(), causes, found, facts.waits(),
                         config.map(file -> AcceptedWarning.inForce(file.root(), nowMs)).orElse(List.of()),
-                        fenceTestedMs(), proofs.latest()));
+                        fenceTestedMs(), proofs.latest(), passedTests()));
     }
 
     private List<ClusterStatus.Instance> instances(Map<Integer, String> names, UnaryOperator<String> scrub) {
@@ -130,6 +133,16 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
     private long fenceTestedMs() {
         long oldest = ofMembers().stream().mapToLong(MemberProbes::fenceTestedMillis).min().orElse(0);
         return oldest == MemberProbes.NO_DEVICES || isNoDeviceTestable() ? Evidence.NO_DEVICES : oldest;
+    }
+
+    private List<PassedTest> passedTests() {
+        var latest = new LinkedHashMap<List<String>, PassedTest>();
+        ofMembers().stream().flatMap(member -> member.passedTests().stream())
+                .sorted(Comparator.comparingLong(PassedTest::atMs))
+                .forEach(test -> latest.put(List.of(test.node(), test.device()), test));
+        reports().stream().flatMap(report -> report.fencing().checks().stream())
+                .forEach(failed -> latest.remove(List.of(failed.node(), failed.device())));
+        return List.copyOf(latest.values());
     }
 
     private boolean isNoDeviceTestable() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.config.AcceptedWarning;
+import org.quorate.wire.internal.PassedTest;
 import org.quorate.wire.internal.Proof;
 import org.quorate.wire.internal.ServiceFacts;
 
@@ -18,9 +19,11 @@ import org.quorate.wire.internal.ServiceFacts;
  * @param fenceTestedMs wall-clock time of the oldest of the members' latest tests of fence devices; 0 if one is
  *                   untested, and -1 if there are none. Devices that cannot be tested do not count
  * @param proofs     the latest that the members have witnessed
+ * @param passedTests the latest test of each node's fence devices, unless it fails from some member
  */
 public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings,
-        List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs, List<Proof> proofs) {
+        List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs, List<Proof> proofs,
+        List<PassedTest> passedTests) {
     /** The time of the tests in a cluster without fence devices that can be tested. */
     public static final long NO_DEVICES = -1;
     /** What a ricci of release 0.2.0 tells. */
@@ -31,10 +34,11 @@ public record Evidence(List<String> configured, Map<String, String> causes, List
         waits = waits == null ? List.of() : waits;
         accepted = accepted == null ? List.of() : accepted;
         proofs = proofs == null ? List.of() : proofs;
+        passedTests = passedTests == null ? List.of() : passedTests;
     }
 
     Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings) {
-        this(configured, causes, findings, List.of(), List.of(), 0, List.of());
+        this(configured, causes, findings, List.of(), List.of(), 0, List.of(), List.of());
     }
 
     Optional<ServiceFacts.Wait> waitOf(String service) {

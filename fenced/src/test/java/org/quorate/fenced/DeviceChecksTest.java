@@ -39,6 +39,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.internal.DeviceAnswer;
+import org.quorate.wire.internal.PassedTest;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
 class DeviceChecksTest {
@@ -114,6 +115,7 @@ class DeviceChecksTest {
             checks.install(epoch(Map.of("fence", 1L), 1, 2));
             await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
             assertThat(checks.failed()).singleElement().matches(FenceReply.FailedCheck::calledOff);
+            assertThat(checks.tests().passed()).isEmpty();
         }
     }
 
@@ -135,6 +137,8 @@ class DeviceChecksTest {
             checks.install(epoch(1, 2));
             assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
             assertThat(checks.tests().testedMillis()).isBetween(1L, System.currentTimeMillis());
+            assertThat(checks.tests().passed())
+                    .containsExactly(new PassedTest("node2", "good", checks.tests().testedMillis()));
 
             checks.reported(answers(text.replace("port=\"", "port=\"1"), StatusCheck.State.UNKNOWN));
             assertThat(checks.failed()).as("a draft's settings").isEmpty();

@@ -12,9 +12,11 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param platform          the settings of its operating system that will break it, each with the remedy
  * @param boot              differs after each reboot; empty if the member has not told its proofs
  * @param proofs            those that it has witnessed
+ * @param passedTests       its latest tests of fence devices, if they have passed
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
-        Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs) {
+        Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
+        List<PassedTest> passedTests) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -24,12 +26,13 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         platform = platform == null ? List.of() : platform;
         boot = boot == null ? "" : boot;
         proofs = proofs == null ? List.of() : proofs;
+        passedTests = passedTests == null ? List.of() : passedTests;
     }
 
     /** A member that has not told its proofs. */
     public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
             Map<String, String> untestable, List<String> platform) {
-        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of());
+        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of());
     }
 
     /** A member of which no more is known, because it does not answer. */
@@ -44,6 +47,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
 
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
-        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs);
+        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests);
     }
 }

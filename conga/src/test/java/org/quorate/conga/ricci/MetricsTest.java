@@ -46,7 +46,7 @@ class MetricsTest {
                 List.of(), List.of(), List.of(new ClusterStatus.Instance("db", "n1", "replica", "-1", "", "replica",
                         false, 5_000_000_000L)),
                 new Evidence(List.of(), Map.of(), List.of(), List.of(),
-                        List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of()));
+                        List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of(), List.of()));
         assertThat(Metrics.of(status, List.of()).lines()).contains(
                 "quorate_instance_role{service=\"db\",node=\"n1\",role=\"replica\"} 1",
                 "quorate_instance_score{service=\"db\",node=\"n1\"} -1",

@@ -39,6 +39,7 @@ import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DeviceAnswer;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.PassedTest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,8 +73,8 @@ public final class DeviceChecks implements Closeable {
     private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
     /** For each node, the devices that failed its latest check. */
     private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
-    /** For each other node, the devices that its latest check could not ask. */
-    private final Map<String, List<Answer>> unasked = new ConcurrentSkipListMap<>();
+    /** For each other node, the answers of its latest check. */
+    private final Map<String, List<Answer>> latest = new ConcurrentSkipListMap<>();
     /** The round that somebody waits for. It ends with the reason why it was not made, or with an empty text. */
     private final AtomicReference<CompletableFuture<String>> awaited =
             new AtomicReference<>(CompletableFuture.completedFuture(""));
@@ -153,11 +154,19 @@ public final class DeviceChecks implements Closeable {
         }
     }
 
-    /** When the devices were tested, and which of them cannot be. */
+    /** When the devices were tested, which have passed, and which cannot be tested. */
     public InternalReply.FenceTests tests() {
         var untestable = new TreeMap<String, String>();
-        unasked.values().stream().flatMap(List::stream).forEach(one -> untestable.put(one.device().name(), one.why()));
-        return new InternalReply.FenceTests(plan.testedMillis(), untestable);
+        var passed = new ArrayList<PassedTest>();
+        latest.forEach((node, answers) -> answers.forEach(answer -> {
+            String device = answer.device().name();
+            if (answer.state() == State.UNASKED) {
+                untestable.put(device, answer.why());
+            } else if (answer.state() == State.ON) {
+                plan.testedMillis(node).ifPresent(atMs -> passed.add(new PassedTest(node, device, atMs)));
+            }
+        }));
+        return new InternalReply.FenceTests(plan.testedMillis(), untestable, passed);
     }
 
     private void demandFailed() {
@@ -238,7 +247,7 @@ public final class DeviceChecks implements Closeable {
         var cluster = config.get();
         var names = cluster.nodeNames();
         failed.keySet().retainAll(names);
-        unasked.keySet().retainAll(names);
+        latest.keySet().retainAll(names);
         cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
         for (var next = plan.next(); next.isPresent(); next = plan.next()) {
             check(next.get());
@@ -297,7 +306,7 @@ public final class DeviceChecks implements Closeable {
             sayCalledOff(name, all);
         }
         keepFailures(node.name(), all, true, member);
-        unasked.put(node.name(), all.stream().filter(answer -> answer.state() == State.UNASKED).toList());
+        latest.put(node.name(), List.copyOf(all));
     }
 
     /** Unless the answers are those of all of the node's devices, the failures of the others stay. */
@@ -401,7 +410,7 @@ public final class DeviceChecks implements Closeable {
     public void close() {
         awaited.get().complete(NOT_IN_DOMAIN);
         failed.clear();
-        unasked.clear();
+        latest.clear();
         plan.forget();
         faults = List.of();
         var last = running.getAndSet(null);

@@ -119,6 +119,11 @@ final class TestPlan {
                 .mapToLong(node -> tested.getOrDefault(node.name(), 0L)).min().orElse(MemberProbes.NO_DEVICES);
     }
 
+    /** When a node was last tested with its present methods. */
+    synchronized Optional<Long> testedMillis(String node) {
+        return Optional.ofNullable(tested.get(node));
+    }
+
     /** All nodes are untested and due. */
     synchronized void forget() {
         tested.clear();

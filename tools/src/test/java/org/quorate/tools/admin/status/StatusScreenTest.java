@@ -99,7 +99,7 @@ class StatusScreenTest {
                 .flatMap(AcceptedWarning::of).orElseThrow();
         var pair = new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, 2, 1, 1, 0),
                 List.of(NODE, NODE), true, false, List.of(), List.of(),
-                new Evidence(List.of(), Map.of(), List.of(), List.of(), List.of(accepted), 0, List.of()));
+                new Evidence(List.of(), Map.of(), List.of(), List.of(), List.of(accepted), 0, List.of(), List.of()));
 
         assertThat(new StatusScreen(new HealthReport(pair, new Health(List.of()), 0), false, false).text())
                 .contains("with 2 of 2 votes", "accepted: no-failover db n1 until 2030-01-01T00:00:00Z: soon");
