@@ -22,7 +22,7 @@ public final class Programs {
     /** For this resource. */
     public Programs(Resource resource) {
         this.resource = resource;
-        signals = new SignalShell(builder(SignalShell.COMMAND));
+        signals = new SignalShell(builder(SignalShell.COMMAND), LIMIT);
     }
 
     /** The path of a program of this major version of PostgreSQL. */
