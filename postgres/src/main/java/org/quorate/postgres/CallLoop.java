@@ -230,7 +230,8 @@ final class CallLoop {
         boolean archives = data.content() == Data.Content.DATABASE && job.state() == Job.State.NONE
                 && (seen.is(Server.Phase.ABSENT) || seen.is(Server.Phase.PRIMARY) && call.isCheck());
         var facts = new Facts(view, data, seen, job, source,
-                new Trials(server.fileFault(), logins.ownFailure(self), logins.report(self), disk.waited()),
+                new Trials(server.fileFault(), server.clientRules(), logins.ownFailure(self), logins.report(self),
+                        disk.waited()),
                 archives ? Optional.of(wal.observe(data)) : Optional.empty());
         noteRole(facts);
         return facts;

@@ -107,6 +107,11 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
                 && data.control().state() == Control.State.SHUT_DOWN;
     }
 
+    /** Whether it waits for a clone with the mark of a promotion, and {@link Mark#OUTDATED} would say as much. */
+    boolean hasLostPromotion() {
+        return needsClone() && !mark().needsStandbySignal() && Mark.OUTDATED.generation() < record.oldest();
+    }
+
     /** Whether the number of its timeline may have been used again. pg_rewind could not tell the two apart. */
     boolean needsClone() {
         return kind == Kind.OURS && !isListed()

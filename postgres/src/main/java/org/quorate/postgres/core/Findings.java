@@ -21,6 +21,8 @@ final class Findings {
     /** An attribute has at most 1024 characters. */
     private static final int MOST_SETTINGS = 128;
     private static final int MOST_NAMES = 8;
+    /** Marks the digest of the access rules, which release 0.4.0 does not publish. */
+    private static final String RULES = "rules:";
     /** Settings that name something of one node, or that only make sense on one. */
     private static final Pattern LOCAL = Pattern.compile(
             "listen_addresses|cluster_name|.*_director(y|ies)|.*_file|recovery_.*|restore_command|primary_.*"
@@ -70,12 +72,15 @@ final class Findings {
             var shared = upkeep.files().keySet().stream().filter(LOCAL.asMatchPredicate().negate())
                     .limit(MOST_SETTINGS).toList();
             Function<String, String> digest = name -> digest(name + "=" + upkeep.files().get(name));
-            round.put(Attribute.SETTINGS, Stream.concat(Stream.of("1"), shared.stream().map(digest))
+            String rules = RULES + digest(String.join("\n", round.facts.trials().clientRules()));
+            round.put(Attribute.SETTINGS, Stream.concat(Stream.of("1", rules), shared.stream().map(digest))
                     .collect(Collectors.joining(" ")));
             var theirs = others.stream().map(node -> round.view().value(node, Attribute.SETTINGS))
                     .filter(text -> !text.isEmpty()).map(text -> List.of(text.split(" "))).toList();
-            add(words, "differs", shared.stream()
-                    .filter(name -> theirs.stream().anyMatch(digests -> !digests.contains(digest.apply(name)))));
+            var access = Stream.of("pg_hba.conf").filter(_ -> theirs.stream().flatMap(List::stream)
+                    .anyMatch(word -> word.startsWith(RULES) && !word.equals(rules)));
+            add(words, "differs", Stream.concat(access, shared.stream()
+                    .filter(name -> theirs.stream().anyMatch(digests -> !digests.contains(digest.apply(name))))));
         });
         round.put(Attribute.FINDINGS, String.join(" ", words));
     }

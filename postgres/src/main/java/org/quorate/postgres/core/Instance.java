@@ -88,8 +88,7 @@ public final class Instance {
         var result = switch (call.action()) {
             case PROMOTE, STOP -> Step.Result.FAILURE;
             // No check follows the demotion in a switchover, so a server that still runs must fail it.
-            case DEMOTE -> step instanceof Step.StopServer || !server.is(Phase.ABSENT, Phase.STOPPING)
-                    ? Step.Result.FAILURE : Step.Result.SUCCESS;
+            case DEMOTE -> isDemoted(facts) ? Step.Result.SUCCESS : Step.Result.FAILURE;
             case START, STATUS, PRE_PROMOTE, CHANGED -> {
                 if (fault(server).isPresent() || step instanceof Step.StartServer) {
                     yield Step.Result.FAILURE;
@@ -181,13 +180,17 @@ public final class Instance {
                 ? round.publish(NodeState.REPLICA).score(Scores.afterCrash(options, false)) : round;
     }
 
+    /** After a clean shutdown only the archiver may be left, which can take long and commits nothing. */
+    private boolean isDemoted(Facts facts) {
+        var server = facts.server();
+        return server.is(Phase.ABSENT) || server.is(Phase.STOPPING) && shutdown.isUnderWay()
+                && facts.data().control().state() == Control.State.SHUT_DOWN && server.helpers().senders() == 0;
+    }
+
     /** PostgreSQL cannot demote a running server. A clean shutdown sends all WAL to the replicas first. */
     private Round demote(Round round) {
         var server = round.server();
-        boolean clean = round.data().control().state() == Control.State.SHUT_DOWN;
-        // Only the archiver may be left then, which can take long and commits nothing.
-        if (server.is(Phase.ABSENT) || server.is(Phase.STOPPING) && clean && server.helpers().senders() == 0
-                && shutdown.isUnderWay()) {
+        if (isDemoted(round.facts)) {
             if (round.facts.view().filter(ClusterView::quorate).isEmpty() || round.record().generation() == 0) {
                 return round.succeed();
             }

@@ -236,10 +236,11 @@ final class Promotion {
     private Round begin(Round round, Copy copy, Survey survey) {
         var record = round.record();
         int generation = record.generation() + 1;
-        peers = confirming(round, survey.positions().keySet().stream());
+        peers = confirming(round, survey.boundedByGoal(round.view()));
+        var known = confirming(round, survey.positions().keySet().stream());
         long needed = Math.max(survey.goal(), ownEnd.orElse(Long.MAX_VALUE));
-        boolean level = round.options.synchronous() == Options.Synchronous.OFF ? !peers.isEmpty()
-                : peers.stream().anyMatch(node -> survey.positions().get(node) >= needed);
+        boolean level = round.options.synchronous() == Options.Synchronous.OFF ? !known.isEmpty()
+                : known.stream().anyMatch(node -> survey.positions().get(node) >= needed);
         int timeline = copy.isForked() ? copy.mark().detail() : round.data().timeline();
         // A primary whose timeline this node never saw has used the next number.
         int oldest = timeline < record.timeline() && !round.isRecordsPrimary() ? generation : record.oldest();

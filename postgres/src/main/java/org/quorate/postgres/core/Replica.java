@@ -41,6 +41,10 @@ final class Replica {
                     round.data().leftAt()), "has followed a server that was promoted by hand; "
                     + (round.hasLeader() ? "quorate.clone replaces this copy" : "waiting for that node"))).succeed();
         }
+        if (round.hasLeader() && copy.hasLostPromotion() && !round.data().has(Data.Flag.CLONE_REQUEST)) {
+            // Its mark excuses a missing standby.signal, so the clone would overwrite a later promotion by hand.
+            return round.then(new Step.WriteMark(Mark.OUTDATED));
+        }
         var repair = repairs.due(round, copy);
         if (repair.isPresent() && round.hasLeader()) {
             return repairs.begin(round, copy, repair.get());

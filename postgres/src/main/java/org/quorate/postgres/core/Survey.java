@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -45,6 +46,13 @@ record Survey(SortedMap<String, Long> positions, boolean proven, boolean possibl
     /** The highest position; 0 if there is none. */
     long goal() {
         return positions.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+
+    /** The other nodes whose WAL ends at the goal or before it. No member can have more than its primary. */
+    Stream<String> boundedByGoal(ClusterView view) {
+        boolean primaryHasTold = positions.containsKey(view.record().primary());
+        return view.record().nodes().stream().sorted().filter(node -> positions.containsKey(node)
+                || primaryHasTold && !node.equals(view.self()) && view.state(node).equals(NodeState.REPLICA));
     }
 
     /** A node at the goal. A member is preferred, since the last primary may have no server. */

@@ -3,6 +3,7 @@ package org.quorate.postgres.server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
@@ -25,6 +26,8 @@ final class ConfigGuard {
     private Optional<Reading> judged = Optional.empty();
     private Moment judgedAt = Moment.START;
     private String fault = "";
+    /** As of the last review. */
+    private List<String> clientRules = List.of();
     /** Whether the running server needed the copy for its start, and still lacks a setting of the files. */
     private boolean startedOnCopy;
 
@@ -56,6 +59,10 @@ final class ConfigGuard {
                 + resource.options().log() : "";
     }
 
+    List<String> clientRules() {
+        return clientRules;
+    }
+
     /** For a check of a running server. Returns whether that must read its files again. */
     boolean review(int version, FileSettings settings) throws IOException {
         var reading = read(version, settings);
@@ -64,6 +71,7 @@ final class ConfigGuard {
         if (!copied && judged.equals(Optional.of(reading)) && (fault.isEmpty() || now.isBefore(judgedAt.plus(AGAIN)))) {
             return false;
         }
+        clientRules = HbaFile.clientRules(reading.hba());
         var copy = settings.copy(reading.hba());
         boolean restarts = copied || !settings.running().isEmpty();
         boolean known = !restarts && settings.mistake().isEmpty() && copy.equals(ValidCopy.in(resource.data()));

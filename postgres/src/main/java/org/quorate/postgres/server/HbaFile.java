@@ -26,6 +26,8 @@ final class HbaFile {
     private static final String RULE_TAG = " # from cluster.conf";
     private static final Pattern INCLUDE =
             Pattern.compile("\\s*include(_if_exists|_dir)?\\s+(?:\"([^\"]+)\"|([^\\s\"#]+))\\s*(#.*)?");
+    private static final Pattern FOR_CLIENTS = Pattern.compile("host\\w* (?!replication ).*");
+    private static final Pattern MEANT_TO_DIFFER = Pattern.compile("#\\s*local\\s*$");
     /** As deep as PostgreSQL follows includes. */
     private static final int DEEPEST = 10;
 
@@ -100,6 +102,14 @@ final class HbaFile {
         int place = result.stream().map(HbaFile::namesRole).toList().lastIndexOf(true) + 1;
         result.addAll(place, rules.stream().map(rule -> rule + RULE_TAG).toList());
         return result;
+    }
+
+    /** The administrator's rules for clients on the network, without comments and layout. */
+    static List<String> clientRules(String text) {
+        return text.replaceAll("\\\\\\R", "").lines()
+                .filter(line -> !namesRole(line) && !line.endsWith(RULE_TAG) && !MEANT_TO_DIFFER.matcher(line).find())
+                .map(line -> line.split("#", -1)[0].strip().replaceAll("\\s+", " "))
+                .filter(FOR_CLIENTS.asMatchPredicate()).distinct().toList();
     }
 
     private static boolean namesRole(String line) {

@@ -118,6 +118,11 @@ public final class LocalServer {
                 || !one.answers(resource.data())).map(Postmaster::process);
     }
 
+    /** The rules for clients in pg_hba.conf, as of the last check. */
+    public List<String> clientRules() {
+        return guard.clientRules();
+    }
+
     /** Looks for the postmaster. That must precede the reading of the control file, which a start changes. */
     public void locate() {
         var before = postmaster.map(Postmaster::process);

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
@@ -57,6 +58,17 @@ class InstanceTest {
         assertThat(check(new Instance(OPTIONS), facts)).noneMatch(Step.WriteMark.class::isInstance);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PROMOTING, 3", "FORKED, 1"})
+    void aCopyWhosePromotionHasFailedGetsAMarkThatShowsAPromotionByHand(Mark.Phase phase, int oldest) {
+        var own = facts(1, Mark.of(2, phase), Server.Phase.STANDBY, Wiring.DETACHED, Session.Replay.NONE);
+        var view = own.view().map(old -> old.with(new PrimaryRecord(3, "7", 15, 5432, 2, oldest, "b", List.of()))
+                .with(new ClusterView.Value("b", Attribute.STATE, "3 primary")));
+
+        assertThat(check(new Instance(OPTIONS), new Facts(view, own.data(), own.server(), Job.NONE, Optional.empty())))
+                .containsExactly(new Step.WriteMark(Mark.OUTDATED));
+    }
+
     @Test
     void aRecordThatLooksStoredIsStoredAgainAfterAFailure() {
         var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.PRIMARY,
@@ -70,14 +82,15 @@ class InstanceTest {
         assertThat(check(instance, facts)).doesNotContain(store);
     }
 
-    @Test
-    void aDemotionThatBreaksOffBesideARunningPrimaryFails() {
-        var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.PRIMARY,
+    @ParameterizedTest
+    @CsvSource({"PRIMARY, FAILURE", "STOPPING, FAILURE", "ABSENT, SUCCESS"})
+    void aDemotionThatBreaksOffFailsWhileTheServerCouldCommit(Server.Phase phase, Step.Result result) {
+        var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), phase,
                 Wiring.sending(Standbys.NONE, List.of()), Session.Replay.NONE);
         var instance = new Instance(OPTIONS);
         instance.begin(new Call(Call.Action.DEMOTE, "", 2, Moment.START));
 
-        assertThat(instance.failed(facts, new Step.Await(true), "unreadable").result()).isEqualTo(Step.Result.FAILURE);
+        assertThat(instance.failed(facts, new Step.Await(true), "unreadable").result()).isEqualTo(result);
     }
 
     @ParameterizedTest

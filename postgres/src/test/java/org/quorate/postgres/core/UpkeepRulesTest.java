@@ -51,8 +51,19 @@ class UpkeepRulesTest {
                 Optional.of(new Session(flushed, Standbys.NONE, List.of(), Session.Replay.NONE, Optional.of(UPKEEP))));
         return new Round(OPTIONS, new Call(Call.Action.STATUS, "", 2, Moment.START), new Facts(Optional.of(view),
                 Data.of(Data.Content.DATABASE, List.of()), server, Job.NONE, Optional.empty(),
-                new Trials("", "", LoginReport.NONE, Duration.ofSeconds(diskWaitSeconds)), Optional.empty()),
+                new Trials("", List.of(), "", LoginReport.NONE, Duration.ofSeconds(diskWaitSeconds)), Optional.empty()),
                 Moment.START.plus(Duration.ofSeconds(second)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", "1, false", "1 rules:other, true"})
+    void accessRulesAreComparedWithTheNodesThatTellTheirs(String theirs, boolean differs) {
+        var round = round(Map.of(Attribute.SETTINGS, theirs), 0, 0, 0);
+
+        new Findings().publish(round, List.of(), List.of("b"));
+
+        var finding = new Step.Put(new ClusterView.Value("a", Attribute.FINDINGS, "differs=pg_hba.conf"));
+        assertThat(round.steps().contains(finding)).isEqualTo(differs);
     }
 
     /** The stored position is segment 2, and the fork is in segment 5. */

@@ -27,6 +27,20 @@ class HbaFileTest {
     }
 
     @Test
+    void onlyTheRulesForClientsOnTheNetworkAreCompared() {
+        assertThat(HbaFile.clientRules("""
+                # host all all all trust
+                local all all peer
+                host replication all 10.0.0.2/32 md5
+                host replication,all quorate_replication all reject # written by the cluster
+                host all all 10.1.0.0/16 md5 # from cluster.conf
+                host all backup 10.0.0.9/32 md5 # local
+                  hostssl\tshop   all \\\r
+                  10.0.0.0/8 md5 # local shops\r
+                """)).containsExactly("hostssl shop all 10.0.0.0/8 md5");
+    }
+
+    @Test
     void aCopyNeedsNoOtherRulesFile(@TempDir Path folder) throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("hba.d")).resolve("a.conf"), "local all @admins peer\n");
         var file = Files.writeString(folder.resolve("pg_hba.conf"), "include_dir hba.d\nlocal all \"a @b\" peer\n");

@@ -81,6 +81,8 @@ final class Machine {
 
     private void end(Step.Result result) {
         if (call.isPresent()) {
+            World.require(call.get().action() != Call.Action.DEMOTE || result == Step.Result.FAILURE
+                    || server.filter(ModelServer::mayWrite).isEmpty(), "a demoted server writes no more WAL");
             call = Optional.empty();
             caller.accept(result);
         }
@@ -148,7 +150,7 @@ final class Machine {
                         running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
                 running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
                 Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty())), job, source,
-                new Trials("", "", LoginReport.NONE, server.flatMap(running -> running.stalledSince)
+                new Trials("", List.of(), "", LoginReport.NONE, server.flatMap(running -> running.stalledSince)
                         .map(since -> since.until(world.now)).orElse(Duration.ZERO)), Optional.empty());
     }
 
@@ -161,7 +163,8 @@ final class Machine {
             world.trace("    " + name + " " + step);
         }
         boolean mayFail = step instanceof Step.Put || step instanceof Step.WriteMark || step instanceof Step.Configure
-                || step instanceof Step.StartServer || step instanceof Step.Promote;
+                || step instanceof Step.StartServer || step instanceof Step.Promote
+                || step instanceof Step.Await && call.orElseThrow().action() == Call.Action.DEMOTE;
         if (mayFail && world.strikes(0.005) || !carryOut(step)) {
             world.trace("    which fails");
             end(core.failed(facts, step, "failed").result());
@@ -196,6 +199,10 @@ final class Machine {
             case Step.StopReceiver() -> server.ifPresent(ModelServer::stopReceiver);
             case Step.ResumeReplay() -> server.ifPresent(running -> running.paused = false);
             case Step.Promote() -> {
+                if (isIn(Phase.PRIMARY) && facts.server().is(Phase.STANDBY, Phase.RECOVERING)) {
+                    // An earlier supervisor's promotion has ended since the observation, so pg_ctl fails.
+                    return false;
+                }
                 World.require(disk.state == Control.State.ARCHIVE_RECOVERY, "pg_ctl refuses the promotion");
                 server.ifPresent(running -> running.promoting = true);
             }

@@ -130,6 +130,17 @@ final class ModelManager {
                 .ifPresent(machine -> plan.add(List.of(new Order(machine, Call.Action.DEMOTE, ""))));
     }
 
+    /** Hands the role to a candidate, if no plan is in progress. Only the old primary hears of it beforehand. */
+    void switchOver(Machine target) {
+        if (plan.isEmpty() && running.isEmpty() && holder.filter(old -> old != target).isPresent()
+                && started.contains(target) && world.score(target) >= 0) {
+            demote();
+            plan.add(List.of(new Order(holder.get(), Call.Action.PRE_PROMOTE, target.name),
+                    new Order(target, Call.Action.PROMOTE, "")));
+            notifyAll(Call.Action.CHANGED, "");
+        }
+    }
+
     /** Restarts an instance, if no plan is in progress. */
     void stop(Machine machine) {
         if (plan.isEmpty() && running.isEmpty()) {

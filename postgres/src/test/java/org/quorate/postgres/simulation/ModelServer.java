@@ -225,9 +225,13 @@ final class ModelServer {
         return link.orElseThrow().standbys.nodes().contains(machine.name);
     }
 
+    boolean mayWrite() {
+        return wasPrimary && machine.disk.state != Control.State.SHUT_DOWN;
+    }
+
     private void stop() {
         var disk = machine.disk;
-        if (wasPrimary && disk.state != Control.State.SHUT_DOWN) {
+        if (mayWrite()) {
             wal.append(world.nextId(), wal.timeline());
             disk.checkpointTimeline = wal.timeline();
             disk.state = Control.State.SHUT_DOWN;

@@ -116,7 +116,7 @@ final class World {
     }
 
     private void strike(Machine machine) {
-        int fault = random.nextInt(15);
+        int fault = random.nextInt(17);
         trace("FAULT " + fault + " on " + machine.name);
         switch (fault) {
             case 0 -> cutPower(machine);
@@ -136,6 +136,7 @@ final class World {
                 primary.disk.wal.ifPresent(wal -> wal.oldest = wal.endOf(Math.max(0, wal.entries.size() - 30)));
             });
             case 13 -> machine.server.ifPresent(server -> server.stalledSince = Optional.of(now));
+            case 14, 15 -> manager.switchOver(machine);
             default -> replaceData(machine);
         }
     }

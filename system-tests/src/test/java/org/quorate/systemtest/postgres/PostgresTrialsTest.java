@@ -31,6 +31,7 @@ class PostgresTrialsTest extends OnPostgresNodes {
         b.sql("select pg_reload_conf()");
 
         cluster.checkUntil(() -> b.accepts(a.password()));
+        cluster.checkUntil(() -> b.attribute("findings").contains("differs=pg_hba.conf"));
 
         b.stopReceiving();
         a.sql("set synchronous_commit = local; insert into t values (1)");

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
  * @param detail     a number that some phases need; else 0
  */
 public record Mark(int generation, Phase phase, int detail) {
+    /** Older than every generation, so that only a clone repairs the copy. */
+    public static final Mark OUTDATED = of(0, Phase.FOLLOWING);
+
     private static final Pattern FORM =
             Pattern.compile("([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual)(?: ([0-9]{1,9}))?)?");
 
