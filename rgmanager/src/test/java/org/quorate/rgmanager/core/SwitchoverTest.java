@@ -36,6 +36,7 @@ class SwitchoverTest {
             start(agent);
             cluster.pass(offset);
             cluster.world.durations.put("notify " + agent + ":pg", Duration.ofMillis(400));
+            cluster.world.durations.put("demote " + agent + ":pg", Duration.ofMillis(1500));
             cluster.act(RELOCATE, "db", 3);
             cluster.pass(2);
 
@@ -48,9 +49,23 @@ class SwitchoverTest {
     }
 
     @Test
+    void onlyTheOldPrimaryHearsOfThePromotionBeforehandAndIsNotAwaited() {
+        start("quietdb");
+        cluster.world.durations.put("notify quietdb:pg", Duration.ofMillis(800));
+
+        cluster.act(RELOCATE, "db", 3);
+
+        assertThat(databases.callsAndChecks).filteredOn(call -> call.endsWith("pre promote"))
+                .containsExactly("n1 pre promote");
+        assertThat(databases.callsAndChecks).containsSubsequence("n1 demote", "n1 pre promote", "n1 post promote");
+        assertThat(databases.began.get("n1 pre promote").until(databases.began.get("n3 promote")))
+                .isLessThan(Duration.ofMillis(400));
+    }
+
+    @Test
     void checksGoOnDuringASlowPromotion() {
         start("quietdb");
-        cluster.world.durations.put("promote quietdb:pg", Duration.ofSeconds(3));
+        cluster.world.durations.put("promote quietdb:pg", Duration.ofSeconds(5));
         cluster.act(RELOCATE, "db", 3);
         assertThat(between("n3 promote", "n3 post promote")).contains("n1 status", "n2 status");
     }

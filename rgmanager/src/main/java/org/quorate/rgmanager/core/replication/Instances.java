@@ -153,7 +153,7 @@ record Instances(CoreContext context, ServiceName service) {
                 .collect(Collectors.joining("; ")));
     }
 
-    /** Whether no agent of an instance needs a check or a notification after a demotion. */
+    /** Whether all agents of an instance let a promotion follow a demotion at once. */
     boolean demoteQuietly() {
         return context.configuration().root(on(context.self())).filter(root -> root.subtree()
                 .filter(use -> use.role() == Role.REPLICA || RunAgent.of(use, "notify", 0).isPresent())

@@ -39,7 +39,9 @@ final class LocalInstance {
     /**
      * Clients wait during a switchover, and a check would hold up its next call. So none begins this soon after one.
      */
-    private static final Duration NEXT_CALL = Duration.ofSeconds(1);
+    private static final Duration NEXT_CALL = Duration.ofSeconds(3);
+    /** The same after its last call, while the replicas connect. */
+    private static final Duration LAST_CALL = Duration.ofSeconds(1);
 
     private final CoreContext context;
     private final Workers workers;
@@ -84,9 +86,10 @@ final class LocalInstance {
     /** The coordinator asks for a call of a plan. */
     void asked(PeerCalls.Key key, GroupMessage.Ask ask, PlanCall call) {
         if (call.plan().switchesOver()) {
-            heldUntil = Optional.of(context.now().plus(NEXT_CALL));
+            var hold = call.step() == Plan.Step.PROMOTE && call.phase() == PlanCall.Phase.POST ? LAST_CALL : NEXT_CALL;
+            heldUntil = Optional.of(context.now().plus(hold));
             workers.of(instance).checks().hold();
-            context.wake(NEXT_CALL, new ServicesEvent.PlanDue(service));
+            context.wake(hold, new ServicesEvent.PlanDue(service));
         }
         switch (call.phase()) {
             case PRE, POST -> workers.of(instance).configuration().filter(_ -> instances.runs(context.self()))

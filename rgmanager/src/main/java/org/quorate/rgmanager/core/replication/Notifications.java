@@ -33,7 +33,7 @@ final class Notifications {
         return new ServiceName(instance + " (notify)");
     }
 
-    /** Notifies each resource that wants it. An earlier notification is of a plan that has ended. */
+    /** Notifies each resource that wants it. Nobody waits for an earlier notification any more. */
     void begin(PlanCall about, ServiceConfiguration by, Runnable then) {
         cancel();
         var variables = new PlanVariables(by, about.plan().service(), context.self());

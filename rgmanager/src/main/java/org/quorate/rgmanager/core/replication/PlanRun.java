@@ -137,9 +137,16 @@ final class PlanRun {
     }
 
     private void notifyInstances(Step step, Phase phase, Runnable then) {
-        boolean needless = step == Step.DEMOTE && phase == Phase.POST && plan.switchesOver()
-                && instances.demoteQuietly();
-        askAll(needless ? List.of() : instances.nodes(instances::runs), step, phase, then);
+        boolean clientsWait = step == Step.DEMOTE ? phase == Phase.POST : phase == Phase.PRE;
+        if (!clientsWait || !plan.switchesOver() || !instances.demoteQuietly()) {
+            askAll(instances.nodes(instances::runs), step, phase, then);
+            return;
+        }
+        if (step == Step.PROMOTE) {
+            // The old primary may have to serve its successor.
+            askAll(plan.demote().stream().filter(instances::runs).toList(), step, phase, () -> { });
+        }
+        then.run();
     }
 
     private void askAll(List<Integer> nodes, Step step, Phase phase, Runnable then) {

@@ -21,7 +21,7 @@ import org.quorate.agents.UniqueGroup;
  * @param pidFile         of an OCF agent: the default of its parameter for a pid file
  * @param noOp            whether the agent says that its operations do nothing and succeed
  * @param probes          whether the agent has the action {@code probe}
- * @param quietDemotion   whether the agent verifies its demotion itself, and needs no notification of one
+ * @param quietDemotion   whether the agent verifies its demotion itself, and its replicas then need no preparation
  */
 public record ResourceRule(String type, String agent, List<ParameterRule> parameters, List<ActionRule> actions,
         List<ChildRule> children, int maxInstances, boolean initOnAdd, boolean destroyOnDelete,
