@@ -3,6 +3,8 @@ package org.quorate.systemtest.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.systemtest.kit.Build;
 
 /** The faults of docs/hidden-faults.md. The check finds none of them, or the drill would not begin. */
 @Tag("installed")
@@ -110,6 +113,31 @@ class DrillFaultsTest extends OnDrilledCluster {
         } finally {
             update(PLAIN, "");
         }
+    }
+
+    @Test
+    void aHostThatTakesNoMigrationIsFound() throws IOException {
+        String virsh = Files.readString(Build.HOME.resolve("system-tests/src/test/site/trio/disk/usr/sbin/virsh"));
+        cluster.nodes().forEach(node -> sh(node, "install /dev/stdin /usr/sbin/virsh <<'END'\n" + virsh + "END\n"
+                + "install -D /dev/null /etc/libvirt/qemu/guest.xml"));
+        List.of(1, 3).forEach(number -> sh(node(number), "virsh serve"));
+        update(PLAIN.replace("</rm>", "<vm name='guest' autostart='0'/></rm>"), "");
+        try {
+            sh(node(1), "clusvcadm -e vm:guest");
+            cluster.awaitWell();
+            quorate(1, 0, "drill vm:guest --node node3 --force");
+
+            assertThat(quorate(1, 1, "drill vm:guest --force")).contains("guest on node2, has failed");
+            assertThat(sh(node(1), "virsh domstate guest")).contains("running");
+        } finally {
+            update(PLAIN, "");
+        }
+    }
+
+    @Test
+    void workOnTheStorageWithoutAMountIsNotFound() {
+        assertThat(sh(node(3), "exec 7>> /san/data; quorate drill --node node2 --force"))
+                .contains("All steps have passed");
     }
 
     @Test

@@ -33,7 +33,10 @@ class PostgresDrillTest {
             try (var client = new Commits(nodes)) {
                 commits = client;
                 nodes.awaitCheck(1, "OK:");
+                // A switchover loses nothing of an asynchronous client either, so the drill cannot find one.
+                PostgresRecipe.sql(nodes, 1, "alter role postgres set synchronous_commit = off");
                 walk(1, 0, "drill");
+                PostgresRecipe.sql(nodes, 1, "alter role postgres reset synchronous_commit");
                 walk(1, CONTINUE_ELSEWHERE, "drill --fence");
                 walk(2, 0, "drill --fence");
                 assertThat(nodes.sh(1, "quorate check -v -t 20")).doesNotContain("has not run", "has been tried");
