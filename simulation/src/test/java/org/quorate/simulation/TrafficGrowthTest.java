@@ -28,6 +28,7 @@ class TrafficGrowthTest {
     @Test
     @Tag("system")
     @Tag("seeds")
+    @Tag("nightly")
     void sixteenNodesWithManyServices() {
         count(16, 160);
     }

@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Releases;
 /** Three nodes of an earlier release are brought to this one, by docs/upgrade.md. */
 @Tag("installed")
 @Tag("packages")
+@Tag("nightly")
 class UpgradeTest {
     @TempDir
     private Path folder;
@@ -56,21 +57,18 @@ class UpgradeTest {
     }
 
     @Test
-    @Tag("nightly")
     @Tag("release")
     void upgradesTheThirdReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.THIRD, "0.3.0");
     }
 
     @Test
-    @Tag("nightly")
     @Tag("release")
     void upgradesTheSecondReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.SECOND, "0.2.0");
     }
 
     @Test
-    @Tag("nightly")
     @Tag("release")
     void upgradesTheFirstReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.FIRST, "0.1.0");

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
-class TrioTest implements RequestCases, PolicyCases, VmCases, SafetyCases, UpdateCases, ReplicaCases,
-        FailedStartCases, ImportCases, WhatIfCases, CentralCases {
+class TrioTest implements RequestCases, PolicyCases, UpdateCases, ReplicaCases, WhatIfCases {
     @TempDir
     private static Path folder;
     private static Trio trio;

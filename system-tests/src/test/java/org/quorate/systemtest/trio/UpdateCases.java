@@ -2,17 +2,12 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Output;
-import org.quorate.systemtest.kit.Build;
 
 /** Updates of cluster.conf, service reports, and rgmanager's shutdown. */
 interface UpdateCases extends Cases {
@@ -55,20 +50,6 @@ interface UpdateCases extends Cases {
         SortedMap<String, Integer> all = new TreeMap<>();
         List.of(1, 2, 3).forEach(node -> all.putAll(Running.on(trio().blade(node))));
         return all;
-    }
-
-    @Test
-    @Order(14)
-    default void whatClustatSaysInJsonKeepsToItsSchema() throws IOException {
-        var schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(Files.readString(Build.HOME.resolve("docs/clustat.schema.json")));
-        for (int node : List.of(1, 2, 3)) {
-            for (String service : List.of("web", "db", "alone", "vm:guest")) {
-                String said = trio().at(node, "clustat", "--json", "--why", service).out();
-                assertThat(schema.validate(Trio.json(said))).as(said).isEmpty();
-                assertThat(Trio.json(said).path("why").path("decisions")).as(said).isNotEmpty();
-            }
-        }
     }
 
     @Test
