@@ -6,6 +6,8 @@ import static org.quorate.systemtest.ordinary.Upkeep.sh;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +123,9 @@ class DrillFaultsTest extends OnDrilledCluster {
         cluster.nodes().forEach(node -> sh(node, "install /dev/stdin /usr/sbin/virsh <<'END'\n" + virsh + "END\n"
                 + "install -D /dev/null /etc/libvirt/qemu/guest.xml"));
         List.of(1, 3).forEach(number -> sh(node(number), "virsh serve"));
-        update(PLAIN.replace("</rm>", "<vm name='guest' autostart='0'/></rm>"), "");
+        String hosts = Stream.of(1, 2, 3).map(number -> "node" + number + ":" + sh(node(number), "hostname").strip())
+                .collect(Collectors.joining(","));
+        update(PLAIN.replace("</rm>", "<vm name='guest' autostart='0' migration_mapping='" + hosts + "'/></rm>"), "");
         try {
             sh(node(1), "clusvcadm -e vm:guest");
             cluster.awaitWell();
@@ -130,6 +134,7 @@ class DrillFaultsTest extends OnDrilledCluster {
             assertThat(quorate(1, 1, "drill vm:guest --force")).contains("guest on node2, has failed");
             assertThat(sh(node(1), "virsh domstate guest")).contains("running");
         } finally {
+            sh(node(1), "clusvcadm -d vm:guest");
             update(PLAIN, "");
         }
     }
