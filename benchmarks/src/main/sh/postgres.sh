@@ -27,9 +27,10 @@ bin=/usr/lib/postgresql/15/bin
 address=192.168.100.30
 as_postgres='setpriv --reuid postgres --regid postgres --init-groups env -C / HOME=/var/lib/postgresql'
 directories='install -d -o postgres -m 700 /srv/pg /run/postgresql /srv/shared/wal'
-# The archive takes 0.1 s to say that it lacks a file, as one on another machine may.
-archive_command='gzip -1 < %p > /srv/shared/wal/%f.new && mv /srv/shared/wal/%f.new /srv/shared/wal/%f'
-restore_command='sleep 0.1; test -e /srv/shared/wal/%f && gunzip < /srv/shared/wal/%f > %p'
+# The archive takes 0.1 s to say that it lacks a file, as one on another machine may. Before a rewind, Patroni 3.0
+# runs both commands without a shell, and gzip would then replace the WAL that the rewind needs.
+archive_command='sh -c "gzip -1 < %p > /srv/shared/wal/%f.new && mv /srv/shared/wal/%f.new /srv/shared/wal/%f"'
+restore_command='sh -c "sleep 0.1; test -e /srv/shared/wal/%f && gunzip < /srv/shared/wal/%f > %p"'
 thaw=${THAW:-30}
 
 sql() { site enter "$1" $bin/psql -XAtq -h 127.0.0.1 -U postgres -c "$2"; }
