@@ -79,7 +79,9 @@ class MigrationTest {
         var world = world(2);
         int owner = record(world, 1).owner();
         world.migration = code;
+        world.complaint = "Connection refused";
         var answer = (RgReply.Ended) migrate(world, owner, other(owner));
+        assertThat(answer.why()).contains("answered " + code).endsWith(": Connection refused");
         assertThat(answer.result()).isEqualTo(result);
         assertThat(record(world, other(owner)).state()).isEqualTo(state);
         assertThat(record(world, other(owner)).owner()).isEqualTo(stays ? owner : 0);

@@ -68,7 +68,8 @@ final class SimulatedAgents {
             boolean goesOn = node.life == life || node.up && node.boots == boots;
             int code = end(node, run, goesOn);
             if (node.life == life) {
-                node.tell(new ServicesEvent.AgentEnded(service, run.agent().node(), code));
+                node.tell(new ServicesEvent.AgentEnded(service, run.agent().node(), code,
+                        code == 0 ? "" : world.complaint, ServicesEvent.AgentEnded.Cause.EXITED));
             }
         });
     }

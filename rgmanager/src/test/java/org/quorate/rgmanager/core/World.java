@@ -80,6 +80,8 @@ public final class World {
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
+    /** What an agent prints when it fails. */
+    String complaint = "";
     /** Whether the second locks of VMs are never in anybody's way. */
     boolean arrivalsAreForgotten;
     /** What happens while a VM is on its way. */

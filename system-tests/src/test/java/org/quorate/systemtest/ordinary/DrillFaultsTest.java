@@ -131,7 +131,8 @@ class DrillFaultsTest extends OnDrilledCluster {
             cluster.awaitWell();
             quorate(1, 0, "drill vm:guest --node node3 --force");
 
-            assertThat(quorate(1, 1, "drill vm:guest --force")).contains("guest on node2, has failed");
+            assertThat(quorate(1, 1, "drill vm:guest --force"))
+                    .contains("guest on node2, has failed", "Connection refused");
             assertThat(sh(node(1), "virsh domstate guest")).contains("running");
         } finally {
             sh(node(1), "clusvcadm -d vm:guest");

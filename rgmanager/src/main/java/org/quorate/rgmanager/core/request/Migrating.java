@@ -50,16 +50,24 @@ final class Migrating {
 
     /** The target's node is known to the locks as one that may have it, until it has or has not. */
     private RequestStep send(int target) {
-        String agent = "its agent answered ";
-        return new RequestStep.Migrate(target, code -> switch (code) {
+        return new RequestStep.Migrate(target, (code, output) -> sent(target, code, output));
+    }
+
+    private RequestStep sent(int target, int code, String output) {
+        String why = "its agent answered " + code + switch (code) {
+            case NOT_CONFIGURED -> ": not configured for that";
+            case NOT_RUNNING -> ": it did not run";
+            default -> "";
+        } + (output.isEmpty() ? "" : ": " + output);
+        return switch (code) {
             // It may have come here a moment ago only, and gone before its lock followed it.
             case 0 -> new RequestStep.Vacated(() -> new RequestStep.NotArrived(() -> arrived(target)));
-            case NOT_CONFIGURED -> Answer.because(ServiceResult.INVALID, agent + code + ": not configured for that");
-            case NOT_RUNNING -> Answer.because(ServiceResult.FAILURE, agent + code + ": it did not run");
-            case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), agent + code);
-            default -> new RequestStep.Because(agent + code, () -> context.markFailed(
-                    () -> Answer.because(ServiceResult.FAILURE, agent + code)));
-        });
+            case NOT_CONFIGURED -> Answer.because(ServiceResult.INVALID, why);
+            case NOT_RUNNING -> Answer.because(ServiceResult.FAILURE, why);
+            case STAYED -> new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), why);
+            default -> new RequestStep.Because(why,
+                    () -> context.markFailed(() -> Answer.because(ServiceResult.FAILURE, why)));
+        };
     }
 
     private RequestStep arrived(int target) {

@@ -2,9 +2,9 @@ package org.quorate.rgmanager.core.request;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -93,8 +93,8 @@ public sealed interface RequestStep {
         }
     }
 
-    /** The agent is to move the running service to another member; {@code then} takes its exit code. */
-    record Migrate(int target, IntFunction<RequestStep> then) implements RequestStep {}
+    /** The agent is to move the running service to another member; {@code then} takes its exit code and output. */
+    record Migrate(int target, BiFunction<Integer, String, RequestStep> then) implements RequestStep {}
 
     /**
      * The VM is started only if it cannot have been sent to another member in a migration whose end nobody knows.

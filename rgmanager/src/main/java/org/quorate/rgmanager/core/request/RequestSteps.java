@@ -20,7 +20,7 @@ final class RequestSteps {
             case RequestStep.Operate(var operation, var next) -> new RequestStep.Operate(operation,
                     r -> whenAnswered(next.apply(r), then));
             case RequestStep.Migrate(var target, var next) -> new RequestStep.Migrate(target,
-                    code -> whenAnswered(next.apply(code), then));
+                    (code, output) -> whenAnswered(next.apply(code, output), then));
             case RequestStep.Ask(var target, var request, var next) -> new RequestStep.Ask(target, request,
                     answer -> whenAnswered(next.apply(answer), then));
             case RequestStep.Alone(var alone, var otherwise) ->

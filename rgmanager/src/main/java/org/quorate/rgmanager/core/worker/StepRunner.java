@@ -272,7 +272,7 @@ final class StepRunner {
                 .flatMap(r -> RunAgent.of(r, "migrate", 0, context.nameOf(migration.target())));
         waitFor(new WaitCondition.Agent(migration.then()));
         if (agent.isEmpty()) {
-            return Optional.of(migration.then().apply(1));
+            return Optional.of(migration.then().apply(1, ""));
         }
         context.calls().begin(service, agent.get(), AgentPriority.AT_ONCE, context.calls().ticket());
         return Optional.empty();

@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core.worker;
 
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.request.RequestStep;
 
@@ -29,8 +29,8 @@ sealed interface WaitCondition {
     /** The end of a walk. */
     record Tree(TreeRun run, Function<RequestStep.Outcome, RequestStep> then) implements WaitCondition {}
 
-    /** The end of a single agent. */
-    record Agent(IntFunction<RequestStep> then) implements WaitCondition {}
+    /** The end of a single agent, with its exit code and its last lines. */
+    record Agent(BiFunction<Integer, String, RequestStep> then) implements WaitCondition {}
 
     /** An answer of another member. */
     record Reply(long number) implements WaitCondition {}

@@ -368,7 +368,7 @@ public final class Worker {
         switch (runner.waiting()) {
             case WaitCondition.Tree(var run, var then) ->
                     run.agentEnded(ended).ifPresent(r -> runner.go(then.apply(r)));
-            case WaitCondition.Agent(var then) -> runner.go(then.apply(ended.exitCode()));
+            case WaitCondition.Agent(var then) -> runner.go(then.apply(ended.exitCode(), ended.output()));
             case WaitCondition.AgentToDiscard(var run) -> emergency.discarded(run, ended.node(), ended.exitCode());
             case WaitCondition.AllStopped(var run) -> run.agentEnded(ended).ifPresent(emergency::over);
             case WaitCondition.Nothing _, WaitCondition.Synced _, WaitCondition.Lock _, WaitCondition.Alone _,

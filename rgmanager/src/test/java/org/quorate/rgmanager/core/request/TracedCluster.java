@@ -118,7 +118,7 @@ final class TracedCluster {
                 case RequestStep.Migrate(int target, var then) -> {
                     int code = told(node, service, "migrate").orElse(0);
                     trace.accept("  [" + node + "] OP migrate " + service + " to " + target + " -> " + code);
-                    step = then.apply(code);
+                    step = then.apply(code, "");
                 }
                 // The original does not ask the target before it sends a VM there.
                 case RequestStep.Ask(int target, var request, var then) -> step = then.apply(
