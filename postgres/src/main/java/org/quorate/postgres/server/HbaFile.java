@@ -26,7 +26,8 @@ final class HbaFile {
     private static final String RULE_TAG = " # from cluster.conf";
     private static final Pattern INCLUDE =
             Pattern.compile("\\s*include(_if_exists|_dir)?\\s+(?:\"([^\"]+)\"|([^\\s\"#]+))\\s*(#.*)?");
-    private static final Pattern FOR_CLIENTS = Pattern.compile("host\\w* (?!replication ).*");
+    private static final Pattern FOR_CLIENTS =
+            Pattern.compile("host\\w* (?!replication |\\S+ \"?" + Resource.ROLE + "\"? ).*");
     private static final Pattern MEANT_TO_DIFFER = Pattern.compile("#\\s*local\\s*$");
     /** As deep as PostgreSQL follows includes. */
     private static final int DEEPEST = 10;
@@ -107,7 +108,7 @@ final class HbaFile {
     /** The administrator's rules for clients on the network, without comments and layout. */
     static List<String> clientRules(String text) {
         return text.replaceAll("\\\\\\R", "").lines()
-                .filter(line -> !namesRole(line) && !line.endsWith(RULE_TAG) && !MEANT_TO_DIFFER.matcher(line).find())
+                .filter(line -> !line.endsWith(RULE_TAG) && !MEANT_TO_DIFFER.matcher(line).find())
                 .map(line -> line.split("#", -1)[0].strip().replaceAll("\\s+", " "))
                 .filter(FOR_CLIENTS.asMatchPredicate()).distinct().toList();
     }

@@ -35,9 +35,12 @@ class HbaFileTest {
                 host replication,all quorate_replication all reject # written by the cluster
                 host all all 10.1.0.0/16 md5 # from cluster.conf
                 host all backup 10.0.0.9/32 md5 # local
+                host all "quorate_replication" 10.0.0.3/32 md5
+                host all clerk,quorate_replication samenet md5
                   hostssl\tshop   all \\\r
                   10.0.0.0/8 md5 # local shops\r
-                """)).containsExactly("hostssl shop all 10.0.0.0/8 md5");
+                """)).containsExactly("host all clerk,quorate_replication samenet md5",
+                        "hostssl shop all 10.0.0.0/8 md5");
     }
 
     @Test
