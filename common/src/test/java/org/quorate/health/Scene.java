@@ -34,6 +34,7 @@ import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
 import org.quorate.wire.internal.OrderFacts;
+import org.quorate.wire.internal.PassedTest;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 import org.quorate.wire.internal.TypedDecision;
@@ -76,7 +77,7 @@ final class Scene {
                 has("moving") ? Set.of("web") : Set.of(), has("joining")));
     }
 
-    private ClusterStatus viewOf(String self) {
+    ClusterStatus viewOf(String self) {
         if (has(self + " offline")) {
             return ClusterStatus.stopped(NAMES);
         }
@@ -111,7 +112,8 @@ final class Scene {
                 .map(kind -> new Obstacle(kind, kind == Obstacle.Kind.SCRIPT || kind == Obstacle.Kind.NETWORK
                         ? WEB.text() : "", "tried")).toList(), 0,
                 after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")),
-                after(node + " has the setting ").toList());
+                after(node + " has the setting ").toList(), "", List.of(),
+                after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList());
     }
 
     /** The kind that rgmanager gives a decision with these words. */
