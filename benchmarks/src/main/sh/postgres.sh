@@ -45,16 +45,16 @@ restore_command = '$restore_command'
 END
 }
 
-# Whether a host streams to both others. Sets primary.
-has_two_replicas() {
+# has_replicas COUNT: whether a host streams to so many others. Sets primary.
+has_replicas() {
     local query="select count(*) from pg_stat_replication where state = 'streaming'"
     for primary in "$letter"{1,2,3}; do
-        [ "$(sql "$primary" "$query" 2> /dev/null)" != 2 ] || return 0
+        [ "$(sql "$primary" "$query" 2> /dev/null)" != "$1" ] || return 0
     done
     return 1
 }
 
-settle() { await has_two_replicas && await is_ready "$primary" || fail "$suite has no primary with two replicas"; }
+settle() { await has_replicas 2 && await is_ready "$primary" || fail "$suite has no primary with two replicas"; }
 commits() { wc -l < "$work/commits"; }
 has_commits() { [ "$(commits)" -ge "$1" ]; }
 is_primary() { [ "$(sql "$1" 'select pg_is_in_recovery()' 2> /dev/null)" = f ]; }
@@ -123,7 +123,7 @@ return_time() {
     site on "$1"
     site enter "$1" sh -c "$directories"
     boot "$1" >> "$work/commands.out" 2>&1
-    if ! await has_two_replicas; then
+    if ! await has_replicas 2; then
         site enter "$1" tail -n 40 "$log" >&2
         fail "$1 does not become a replica"
     fi
@@ -177,6 +177,9 @@ measure() {
         frozen_time "$primary" >> "$work/frozen"
         settle
         longest_pause cut_power "$primary" >> "$work/power-cuts"
+        # Patroni archives the old primary's last WAL at its boot. A replica that has not yet turned to the new primary
+        # would replay that, and be stuck. No real machine boots so soon.
+        (await has_replicas 1) || fail "$suite has no replica after the power cut"
         return_time "$primary" >> "$work/returns"
         rm "$work/load"
         wait $loader
