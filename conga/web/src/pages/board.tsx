@@ -18,6 +18,8 @@ import { Verdict, WhatIf } from './what-if';
 /** Each node's failure is rehearsed on every node. Beyond this many steps, that is done only on request. */
 const MOST_WORK = 10_000;
 const QUIET_MS = 2000;
+/** With more nodes, the board scrolls sideways on a screen of 1280 pixels. */
+const NODES_IN_SIGHT = 5;
 
 const shade = (node: ClusterNode) => (node.state === 'member' ? undefined : 'lost');
 
@@ -40,7 +42,8 @@ export function Board({ status }: { status: Status }) {
         <th scope="row">
           <a href={link('services', service.name)}>{shortName(service.name)}</a>
           {/* The owner's column may be scrolled out of sight. */}
-          {service.owner ? <small class="owner muted">{service.owner}</small> : <State word={state} />}
+          {(!service.owner || status.nodes.length > NODES_IN_SIGHT) && <State word={state} />}
+          {service.owner && <small class="owner muted">{service.owner}</small>}
         </th>
         {status.nodes.map((node) => (
           <td class={shade(node)} data-node={node.name}>
