@@ -214,7 +214,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
     }
 
     @Test
-    void aRollingUpgradeReplacesThePasswordAndEndsNoConnection() throws IOException {
+    void aRollingUpgradeReplacesThePasswordWhileTheServersRun() throws IOException {
         create(3, "on");
         cluster.sh("mkdir old && cd " + Releases.tree(Releases.FOURTH)
                 + " && cp -a --parents usr/lib/quorate usr/libexec usr/share/cluster " + folder + "/old");
@@ -235,13 +235,18 @@ class PostgresLayoutTest extends OnPostgresNodes {
         cluster.awaitSynchronous(c);
         assertThat(b.accepts(former)).as("when one is back").isTrue();
         cluster.checkUntil(() -> b.sql("select count(*) from pg_replication_slots where active").equals("2"));
-        String senders = b.sql("select pid from pg_stat_replication order by 1");
+        String receiver = "select pid from pg_stat_wal_receiver where status = 'streaming'";
+        String connected = a.sql(receiver);
+        var server = c.postmaster();
 
         c.tree = folder;
         cluster.sh("touch usr/lib/quorate/contents");
         cluster.checkUntil(() -> Stream.of(a, b, c).noneMatch(node -> node.accepts(former)));
 
-        assertThat(b.sql("select pid from pg_stat_replication order by 1")).isEqualTo(senders);
+        assertThat(a.sql(receiver)).as("the new password ends no connection").isNotEmpty().isEqualTo(connected);
+        // The new supervisor gives its replica a connection option that 0.4.0 lacks, so that one connects again.
+        cluster.checkUntil(() -> c.sql(receiver + " and conninfo like '%wal_sender_timeout%'").matches("\\d+"));
+        assertThat(c.postmaster()).isEqualTo(server);
         assertThat(List.of(a, b, c)).allMatch(node -> node.sql("select auth_method from pg_hba_file_rules"
                 + " where address = 'all'").equals("reject"));
         b.sql("insert into t values (1)");
