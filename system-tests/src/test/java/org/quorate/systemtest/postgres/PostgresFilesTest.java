@@ -85,8 +85,9 @@ class PostgresFilesTest extends OnPostgresNodes {
     @MethodSource("versions")
     void settingsAndRulesOfClusterConfAreTriedAndApplied(Path programs) throws IOException {
         create(programs, 1, "on").form();
-        assertThat(ready("settings", "work_mem=64mb")).startsWith("lacks configuration").contains("64mb");
-        assertThat(ready("hba", "host all all 10.0.0.1 md5")).startsWith("lacks configuration").contains("IP mask");
+        assertThat(ready("settings", "work_mem=64mb")).startsWith("lacks valid configuration").contains("64mb");
+        assertThat(ready("hba", "host all all 10.0.0.1 md5")).startsWith("lacks valid configuration")
+                .contains("IP mask");
         assertThat(ready("hba", "local all all md5")).startsWith("lacks rule that lets the cluster log in");
         assertThat(ready("hba", "local all postgres peer; local all all md5")).isEmpty();
         assertThat(ready("settings", "hot_standby=off")).startsWith("lacks use for hot_standby");
