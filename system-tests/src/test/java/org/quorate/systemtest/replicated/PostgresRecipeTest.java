@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,11 +85,13 @@ class PostgresRecipeTest {
             PostgresRecipe.sql(nodes, 1, "insert into t values (1)");
             nodes.blade(1).powerOff();
             List.of(2, 3).forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager start"));
-            nodes.await("a replica that waits", () -> Nodes.shows(nodes.clustat(), 3, "replica.*may lack"));
+            nodes.await("two replicas that wait", () -> Stream.of(2, 3)
+                    .allMatch(node -> Nodes.shows(nodes.clustat(), node, "replica.*(may lack|ready to be promoted)")));
 
             var preview = nodes.run(2, "quorate postgres promote db node3");
+            System.out.println(preview.out());
             assertThat(preview.status()).isEqualTo(4);
-            assertThat(preview.out()).contains("waiting for node1", "the commits that node3 lacks are lost");
+            assertThat(preview.out()).contains("node1 may have newer data", "the commits that node3 lacks are lost");
             nodes.sh(2, "quorate postgres promote db node3 --force");
 
             nodes.blade(1).powerOn();

@@ -83,6 +83,11 @@ final class InstanceOrders {
         for (var one : instances) {
             effect = effect.noting("  " + inWords(one));
         }
+        // An instance calls itself ready by its own node's record, which may be outdated.
+        var cause = active.quorateStatus().evidence().causes().get(service);
+        if (cause != null) {
+            effect = effect.noting("The last decision about " + typed + ": " + cause);
+        }
         return PlannedChange.of(effect.risking("the commits that " + node + " lacks are lost, since the other nodes"
                 + " are cloned from it").touching(Touched.ofServices(List.of(database.service()))), progress -> {
                     give(InstanceOrder.PROMOTE, target, progress);
