@@ -34,9 +34,11 @@ class PostgresDrillTest {
                 commits = client;
                 nodes.awaitCheck(1, "OK:");
                 // A switchover loses nothing of an asynchronous client either, so the drill cannot find one.
-                PostgresRecipe.sql(nodes, 1, "alter role postgres set synchronous_commit = off");
+                PostgresRecipe.sql(nodes, 1, "create database hasty");
+                PostgresRecipe.sql(nodes, 1, "alter database hasty set synchronous_commit = off");
+                nodes.sh(1, "cd / && runuser -u postgres -- psql hasty -c 'create table t as select 7'");
                 walk(1, 0, "drill");
-                PostgresRecipe.sql(nodes, 1, "alter role postgres reset synchronous_commit");
+                assertThat(nodes.sh(2, "cd / && runuser -u postgres -- psql hasty -Atc 'table t'")).isEqualTo("7");
                 walk(1, CONTINUE_ELSEWHERE, "drill --fence");
                 walk(2, 0, "drill --fence");
                 assertThat(nodes.sh(1, "quorate check -v -t 20")).doesNotContain("has not run", "has been tried");
