@@ -242,7 +242,7 @@ delegate() {
     esac
     case $why in
         *'the server has exited')
-            cause=$(tail -n 40 "$log" | grep -aE 'FATAL|PANIC|terminated by signal' | tail -n 1)
+            cause=$(cause_of_exit)
             why="$why${cause:+: $cause}; see $log"
             ;;
     esac
