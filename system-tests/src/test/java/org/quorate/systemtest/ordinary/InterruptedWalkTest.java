@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.demo.site.Links;
 
 /** Kills the command in each of its steps, and repeats it on another member. */
 @Tag("installed")
@@ -79,6 +80,30 @@ class InterruptedWalkTest extends OnDrilledCluster {
 
         assertThat(sh(node(1), "cat /var/patched")).hasLineCount(1);
         assertThat(cluster.boots().get(node(1))).isGreaterThan(boots);
+    }
+
+    @Test
+    void aSplitNetworkCutsTheCommandOffAndTheMajorityGoesOn() {
+        String words = "node patch --node node1 --force --"
+                + " 'echo ran >> /var/split; until [ -e /var/healed ]; do sleep 0.1; done'";
+        sh(node(2), "setsid quorate " + words + " > /tmp/walk 2>&1 < /dev/null &");
+        cluster.await("the patch runs", () -> node(1).run("test", "-e", "/var/split").success());
+        long split = System.nanoTime();
+
+        node(2).links(Links.NONE);
+        try {
+            cluster.await("a node is fenced", () -> !cluster.fencedSince(split).isEmpty());
+        } finally {
+            node(2).links(Links.BOTH);
+            sh(node(1), "touch /var/healed");
+        }
+
+        cluster.await("node2 is back",
+                () -> node(3).run("sh", "-c", "clustat | grep 'node2 .*Online, rgmanager'").success());
+        assertThat(cluster.fencedSince(split)).containsOnly("blade 2 off");
+        assertThat(sh(node(3), "quorate service clear shop && quorate status")).contains("has not finished");
+        assertThat(quorate(3, 0, words)).contains("All steps have passed");
+        assertThat(sh(node(1), "cat /var/split")).hasLineCount(1);
     }
 
     @Test
