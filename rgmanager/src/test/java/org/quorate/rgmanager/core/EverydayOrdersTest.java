@@ -97,6 +97,8 @@ class EverydayOrdersTest extends OrderCases {
             }
         }
         world.agentFailures = 0;
+        // If two nodes have failed together, nobody has the quorum to fence them, so they must be switched on by hand.
+        world.nodes().stream().filter(node -> !node.up).forEach(world::powerCycle);
         world.nodes().forEach(world::startManager);
         cluster.pass(90);
 
