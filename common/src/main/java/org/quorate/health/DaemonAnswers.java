@@ -51,6 +51,11 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         /** Without an rgmanager. */
         public static final Resources NONE = new Resources(new RgReply.Services(false, List.of()),
                 new RgReply.Managers(List.of(), 0), false, new RgReply.Instances(List.of()));
+
+        /** False if the instances were asked for while the managers were syncing, when they name none. */
+        public boolean hasInstancesOf(ServiceFacts facts) {
+            return facts.replicas().isEmpty() || !instances.instances().isEmpty();
+        }
     }
 
     /** Whether a service has a problem whose cause is in rgmanager's decisions about it. */

@@ -123,6 +123,11 @@ public final class StatusReader implements Closeable {
         var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanagerInternal
                 .ask(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
                 .map(InternalReply.Facts::facts).orElse(ServiceFacts.NONE);
+        if (resources.services().ready() && (rgmanagerInternal.hangs() || !resources.hasInstancesOf(facts))) {
+            // With only some of the answers, the problems in the others would go unreported.
+            resources = DaemonAnswers.Resources.NONE;
+            facts = ServiceFacts.NONE;
+        }
         var explanations = explanations(resources.services());
         var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")

@@ -57,7 +57,7 @@ public sealed interface InternalReply {
         }
     }
 
-    /** What rgmanager knows; nothing while the managers have not agreed. */
+    /** What rgmanager knows. It waits for managers that are about to agree, and knows nothing without quorum. */
     record Facts(ServiceFacts facts) implements InternalReply {}
 
     /** The nodes that an override has left out, and those that one would leave out now; at most one of each stage. */

@@ -10,6 +10,7 @@ import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.ServiceFacts.PastFailure;
 import org.quorate.wire.internal.ServiceFacts.Reason;
@@ -18,11 +19,35 @@ import org.quorate.wire.internal.Sighting;
 import org.quorate.wire.internal.WalkNote;
 
 /** The typed facts from which the verdict judges the services. */
-record Facts(CoreContext context, Replication replication) {
+final class Facts {
     /** A placement costs time, and the console asks after every change. */
     private static final int MOST_PLACED = 20;
 
-    ServiceFacts all() {
+    private final CoreContext context;
+    private final Replication replication;
+    /** The clients that have no answer yet; between two events, it is empty unless the managers are syncing. */
+    private final List<Long> waiting = new ArrayList<>();
+
+    Facts(CoreContext context, Replication replication) {
+        this.context = context;
+        this.replication = replication;
+    }
+
+    /** The answer waits while the managers are syncing, because a client would take no facts for no problems. */
+    void asked(long client) {
+        waiting.add(client);
+    }
+
+    /** Answers the clients that wait, unless the managers are syncing. */
+    void look() {
+        if (!waiting.isEmpty() && !context.isSyncing()) {
+            var facts = all();
+            waiting.forEach(client -> context.put(new ServicesEffect.AnswerFacts(client, facts)));
+            waiting.clear();
+        }
+    }
+
+    private ServiceFacts all() {
         if (!context.agreed()) {
             return ServiceFacts.NONE;
         }

@@ -95,7 +95,7 @@ final class RequestRouter {
         boolean ready = context.agreed() && !context.ending();
         switch (request) {
             case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _, RgRequest.SnapshotQuery _
-                    when isSyncing() -> await(client, request, 0);
+                    when context.isSyncing() -> await(client, request, 0);
             case RgRequest.ServicesQuery(), RgRequest.AgreedQuery(), RgRequest.Subscribe() ->
                     answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
             case RgRequest.SnapshotQuery() -> answer(client, !ready ? notReady()
@@ -169,7 +169,7 @@ final class RequestRouter {
 
     /** Goes on with the clients that wait, unless it is still for the same. */
     void look() {
-        if (waiting.isEmpty() || isSyncing()) {
+        if (waiting.isEmpty() || context.isSyncing()) {
             return;
         }
         var stillWaiting = List.copyOf(waiting);
@@ -192,11 +192,6 @@ final class RequestRouter {
             waiting.remove(asker);
             answers.confirm(asker.client(), new RgReply.Locked(locked));
         });
-    }
-
-    /** Whether members come or go at this moment, and all will agree again at once. */
-    private boolean isSyncing() {
-        return context.quorate() && context.members().takesPart() && !context.agreed() && !context.ending();
     }
 
     RgReply notReady() {

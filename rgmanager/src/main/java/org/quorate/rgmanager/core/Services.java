@@ -60,6 +60,7 @@ public final class Services {
     private final Emergency emergency;
     private final StartupRecovery leftBehind;
     private final Replication replication;
+    private final Facts facts;
     private final Probes probes;
     private final Reconciler reconciler;
     private final HandsOffNode handsOff;
@@ -93,6 +94,7 @@ public final class Services {
         });
         events = new EventMaster(context, peerCalls);
         replication = new Replication(context, workers, peerCalls);
+        facts = new Facts(context, replication);
         probes = new Probes(context, workers, replication.attributes());
         orders = new Orders(context, replication.attributes());
         answers = new Answers(context, orders);
@@ -150,8 +152,7 @@ public final class Services {
             case ServicesEvent.Asked(long client, var request) -> router.clientAsks(client, request);
             case ServicesEvent.Ordered(long client, ServiceOrder.ShutDown(var nodes)) -> shutdown.asked(client, nodes);
             case ServicesEvent.Ordered(long client, var order) -> orderRequests.asked(client, order);
-            case ServicesEvent.FactsAsked(long client) ->
-                    context.put(new ServicesEffect.AnswerFacts(client, new Facts(context, replication).all()));
+            case ServicesEvent.FactsAsked(long client) -> facts.asked(client);
             case ServicesEvent.ResourcesAsked(long client) ->
                     context.put(new ServicesEffect.AnswerResources(client, new ResourceFacts(context, workers).all()));
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
@@ -195,6 +196,7 @@ public final class Services {
             // What was stopped is not to be operated by its old configuration again.
             records.rememberKept();
         }
+        facts.look();
         context.calls().dispatch();
         return context.takeEffects();
     }

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +119,24 @@ class FactsTest {
         cluster.pass(5);
         assertThat(facts().findings()).containsExactly(new ServiceFacts.Finding(ServiceName.parse("s"), 2,
                 ServiceFacts.Subject.RESTART, List.of("port", "ssl")));
+    }
+
+    @Test
+    void tellsTheSameWhileTheManagersAgreeAgain() {
+        start(REPLICATED.formatted("restart"));
+        var world = cluster.world;
+        var before = facts();
+        assertThat(before.replicas()).hasSize(2);
+
+        world.membership.newEpoch();
+        var clients = new ArrayList<Long>();
+        for (int ms = 0; ms < 100; ms++) {
+            clients.add(world.askForFacts(world.node(1)));
+            world.runUntil(world.now().plus(Duration.ofMillis(1)));
+        }
+        cluster.pass(1);
+
+        assertThat(clients).map(world.factsByClient::get).containsOnly(before);
     }
 
     @Test

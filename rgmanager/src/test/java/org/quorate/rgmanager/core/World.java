@@ -38,7 +38,6 @@ public final class World {
     /** What {@link #configurations} supplies, for the world's own checks. Each manager reads a copy of its own. */
     private ServiceConfiguration inForce;
     private long clients;
-    private ServiceFacts facts;
     final SimulatedMembership membership;
     final LockService locks;
     final SimulatedDatabases databases;
@@ -48,6 +47,7 @@ public final class World {
     final List<ServicesEffect.RunTheAgent> calls = new ArrayList<>();
     final List<ServicesEffect.RunTheAgent> probes = new ArrayList<>();
     final Map<Long, RgReply> answers = new LinkedHashMap<>();
+    final Map<Long, ServiceFacts> factsByClient = new LinkedHashMap<>();
     Wording wording = Wording.RHCS;
     List<ResourceFact> resources = List.of();
 
@@ -163,8 +163,13 @@ public final class World {
     }
 
     ServiceFacts facts(Node node) {
-        node.tell(new ServicesEvent.FactsAsked(++clients));
-        return facts;
+        return factsByClient.get(askForFacts(node));
+    }
+
+    long askForFacts(Node node) {
+        long client = ++clients;
+        node.tell(new ServicesEvent.FactsAsked(client));
+        return client;
     }
 
     /** The administrator has seen to it that nothing is left of a service. */
@@ -244,7 +249,8 @@ public final class World {
             });
             case ServicesEffect.RecordKeepers(long epoch, var keepers) ->
                     node.at(time.soon(3), () -> membership.record(epoch, keepers));
-            case ServicesEffect.AnswerFacts answer -> facts = wording.all(ServiceFacts.class, answer.facts());
+            case ServicesEffect.AnswerFacts answer ->
+                    factsByClient.put(answer.client(), wording.all(ServiceFacts.class, answer.facts()));
             case ServicesEffect.AnswerResources answer -> resources = answer.all();
             case ServicesEffect.AnswerAgent answer -> databases.answered(answer);
             case ServicesEffect.WakeAt(var when, var event) -> node.at(when, () -> node.tell(event));

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Links;
+import org.quorate.systemtest.kit.Polling;
 
 /** Kills the command in each of its steps, and repeats it on another member. */
 @Tag("installed")
@@ -29,7 +30,11 @@ class InterruptedWalkTest extends OnDrilledCluster {
 
     private void killAt(int step, int node, String words) {
         node(node).run(Duration.ofMinutes(10), "sh", "-c", KILL_AT.formatted(words, step)).text();
-        assertThat(node(node).run(Cluster.PATIENCE, "quorate", "check", "-t", "20").out()).contains("has not finished");
+        // A node may be joining just now, and the check then says that it does not know.
+        String check = Polling.await("a check that knows the services", Cluster.PATIENCE, Duration.ofMillis(500))
+                .until(() -> node(node).run(Cluster.PATIENCE, "quorate", "check", "-t", "20").out(),
+                        text -> !text.contains("state of the services is unknown"));
+        assertThat(check).contains("has not finished");
     }
 
     private void interruptEachStep(int steps, String words) {

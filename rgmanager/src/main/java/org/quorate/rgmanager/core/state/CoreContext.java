@@ -271,6 +271,11 @@ public final class CoreContext implements MasterView {
         return agreed;
     }
 
+    /** Whether members come or go at this moment, and all will agree again at once. */
+    public boolean isSyncing() {
+        return quorate() && members().takesPart() && !agreed && !ending();
+    }
+
     public void agreed(boolean is) {
         agreed = is;
         changes.touchAll();
