@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.BladeReboot;
 import org.quorate.systemtest.kit.BladeSsh;
 import org.quorate.systemtest.kit.Needs;
 
@@ -20,7 +21,7 @@ abstract class OnDrilledCluster extends OneCluster {
     @BeforeAll
     void enableSsh() {
         Needs.programs("/usr/sbin/sshd");
-        cluster.nodes().forEach(node -> sh(node, BladeSsh.ENABLE));
+        cluster.nodes().forEach(node -> sh(node, BladeSsh.ENABLE + "\n" + BladeReboot.MAKE_ORDERLY));
     }
 
     @BeforeEach

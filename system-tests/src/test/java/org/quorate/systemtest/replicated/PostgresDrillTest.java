@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.BladeReboot;
 import org.quorate.systemtest.kit.BladeSsh;
 import org.quorate.systemtest.kit.Needs;
 
@@ -29,7 +30,7 @@ class PostgresDrillTest {
         try (var started = new Nodes(folder, "postgres-drill")) {
             nodes = started;
             PostgresRecipe.setUp(nodes);
-            Nodes.ALL.forEach(node -> nodes.sh(node, BladeSsh.ENABLE));
+            Nodes.ALL.forEach(node -> nodes.sh(node, BladeSsh.ENABLE + "\n" + BladeReboot.MAKE_ORDERLY));
             try (var client = new Commits(nodes)) {
                 commits = client;
                 nodes.awaitCheck(1, "OK:");
@@ -49,8 +50,10 @@ class PostgresDrillTest {
                 walk(1, 0, "drill");
                 assertThat(walk(2, 0, "drill --crash --node node1")).contains("db came back on node2, as predicted");
                 nodes.sh(1, "quorate service clear db");
+                long patchBegan = System.nanoTime();
                 walk(1, CONTINUE_ELSEWHERE, "node patch --reboot");
                 assertThat(walk(2, 0, "node patch --reboot")).containsOnlyOnce("db stops");
+                assertThat(nodes.site().switchedSince(patchBegan)).as("a patch fences no node").isEmpty();
             }
         }
     }
