@@ -4,15 +4,22 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.time.Chance;
 
-/** The durations of one rehearsal. In variation 0, all calls take equally long; the others draw from their number. */
+/**
+ * The durations of one rehearsal. In variation 0, all calls take equally long; the others draw from their number.
+ * Chance seldom reaches the extremes, so they are fixed: in variation 0 every lock waits for the last fencing, and in
+ * the next two, one for each order of the victims, every start that can overtake a fencing does.
+ */
 final class Timing {
     private static final int MOST_VARIATIONS = 12;
     /** Bounds the product of services, nodes and variations. */
     private static final int WORK = 2_000;
+    private static final Duration SLOW_FENCING = Duration.ofSeconds(8);
 
     private final Optional<Chance> chance;
+    private final boolean startsOvertake;
 
     Timing(int variation) {
+        startsOvertake = variation == 1 || variation == 2;
         chance = Optional.of(Chance.of(variation)).filter(_ -> variation != 0);
     }
 
@@ -31,7 +38,8 @@ final class Timing {
     }
 
     Duration fencing() {
-        return Duration.ofMillis(chance.map(one -> 1 << one.between(2, 10)).orElse(1000));
+        return startsOvertake ? SLOW_FENCING
+                : Duration.ofMillis(chance.map(one -> 1 << one.between(2, 10)).orElse(1000));
     }
 
     /** Until a manager hears of an update. */
@@ -45,6 +53,6 @@ final class Timing {
 
     /** Whether a free lock is mastered by a victim, and so waits for its fencing. */
     boolean isMasteredByVictim() {
-        return chance.map(one -> one.permille(500)).orElse(true);
+        return !startsOvertake && chance.map(one -> one.permille(500)).orElse(true);
     }
 }

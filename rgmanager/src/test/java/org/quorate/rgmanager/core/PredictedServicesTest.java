@@ -195,6 +195,15 @@ class PredictedServicesTest {
     }
 
     @Test
+    void startsThatOvertakeTheSecondFencingCanChooseAnotherPrimary() throws IOException {
+        start(4, 5, false, services("first1 require=link; with=a; first1 depend=service:b") + DB);
+        cluster.act(ServiceRequest.RELOCATE, "db", 1);
+        cluster.pass(20);
+        var loss = new ServiceModel.Loss(List.of("n1", "n3"), List.of(), true, false);
+        assertThat(predict(loss, Optional.empty()).getLast().to()).containsExactlyInAnyOrder("n2", "n4");
+    }
+
+    @Test
     void appliesADraftFirst() throws IOException {
         start(4, 3, false, services("first1; only2"));
         var draft = Fixture.configuration(2, 4, services("only1; only2; only12") + DB);
