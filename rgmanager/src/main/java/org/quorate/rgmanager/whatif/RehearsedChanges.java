@@ -164,11 +164,23 @@ final class RehearsedChanges {
                 .filter(one -> resources.stream().noneMatch(other -> other.resource().equals(one.resource())));
         var all = Stream.concat(policy.stream(), resources.stream()).toList();
         String from = before.get(service).owner();
-        String why = from.isEmpty() || from.equals(ownerOf(service)) ? roll(service)
+        String why = from.isEmpty() || from.equals(ownerOf(service)) ? restartedInstances(service)
                 : joined(cause(service), "it migrates to " + ownerOf(service));
         var kind = !why.isEmpty() || all.stream().anyMatch(one -> one.deed() != Deed.RECONFIGURE) ? Kind.CHANGED
                 : all.isEmpty() ? Kind.UNTOUCHED : Kind.RECONFIGURED;
         return new ServiceChange(service, kind, before.get(service).node(), why, all);
+    }
+
+    /** The line of a service names its primary's node, so its resources would seem to restart there. */
+    private String restartedInstances(ServiceName service) {
+        var stopped = transitions.getOrDefault(service, List.of()).stream().filter(Rehearsal.Transition::stops)
+                .map(Rehearsal.Transition::unit).collect(Collectors.toSet());
+        var nodes = now.nodes().keySet().stream()
+                .filter(node -> stopped.contains(ReplicatedServices.instance(service, node))).map(now::nameOf)
+                .filter(after.get(service).instances()::contains).toList();
+        return nodes.isEmpty() || !roll(service).isEmpty() ? roll(service)
+                : nodes.size() == 1 ? "its instance on " + nodes.getFirst() + " restarts"
+                : "its instances on " + String.join(", ", nodes) + " restart";
     }
 
     private String roll(ServiceName service) {

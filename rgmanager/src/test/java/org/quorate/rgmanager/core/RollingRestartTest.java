@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.whatif.Plan;
 
 /** A change to the instances of a database on three nodes. n1 is the primary, and n2 the best replica. */
 class RollingRestartTest {
@@ -220,6 +222,14 @@ class RollingRestartTest {
         assertThat(preview(db(1).replace("\"all\"", "'2' max_restarts='1'"))).map(line -> line.split(": ")[0])
                 .containsExactly("! service:db keeps running, but some resources change", "! reconfigure service:db",
                         "! stop the instance on n3", "service:app is left alone");
+    }
+
+    @Test
+    void previewNamesTheReplicaThatAnOrderRestarts() {
+        start();
+        var restart = List.of(new Plan.Step(Plan.Action.RESTART, "db", "n3"));
+        assertThat(cluster.preview(Optional.empty(), restart, Map.of()).services().getFirst().lines(node -> "n" + node))
+                .startsWith("service:db on n1 keeps running, but some resources change: its instance on n3 restarts");
     }
 
     @Test
