@@ -19,12 +19,8 @@ record Seeds(String name, int usualCount, LongFunction<Simulation> scenario) {
         check(0, Math.ceilDiv(count(), 20));
     }
 
-    void checkUpToATenth() {
-        check(Math.ceilDiv(count(), 20), Math.ceilDiv(count(), 10));
-    }
-
     void checkRest() {
-        check(Math.ceilDiv(count(), 10), count());
+        check(Math.ceilDiv(count(), 20), count());
     }
 
     @Override

@@ -44,14 +44,6 @@ class SeedsTest {
     }
 
     @Tag("system")
-    @Tag("seeds")
-    @ParameterizedTest(name = "{0}")
-    @FieldSource("SCENARIOS")
-    void furtherSeedsBreakNoInvariant(Seeds seeds) {
-        seeds.checkUpToATenth();
-    }
-
-    @Tag("system")
     @Tag("nightly")
     @Tag("seeds")
     @ParameterizedTest(name = "{0}")

@@ -28,6 +28,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 @Tag("seeds")
 class MembershipPropertiesTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 170) * Integer.getInteger("quorate.factor", 1);
     private static final int NODES = 5;
     private static final int STEPS = 120;
 
@@ -40,7 +41,7 @@ class MembershipPropertiesTest {
     private record Installed(String by, Set<String> members) {}
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + 500);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")

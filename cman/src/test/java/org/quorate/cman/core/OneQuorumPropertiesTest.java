@@ -42,7 +42,7 @@ class OneQuorumPropertiesTest {
 
     static LongStream seeds() {
         long first = Long.getLong("quorate.first", 0);
-        return LongStream.range(first, first + Long.getLong("quorate.seeds", 200));
+        return LongStream.range(first, first + Long.getLong("quorate.seeds", 70) * Long.getLong("quorate.factor", 1));
     }
 
     @ParameterizedTest(name = "seed {0}")

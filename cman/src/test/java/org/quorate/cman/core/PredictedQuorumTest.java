@@ -28,11 +28,12 @@ import org.quorate.whatif.Prediction;
 /** The predicted votes are those that whole memberships come to, after any failures, fencings and commands. */
 class PredictedQuorumTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 70) * Integer.getInteger("quorate.factor", 1);
 
     private final SimulatedCluster cluster = new SimulatedCluster();
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("quorate.seeds", 200));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")

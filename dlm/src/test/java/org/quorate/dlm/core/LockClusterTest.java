@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 /** Whole clusters at random, from seeds; a failing seed replays exactly. */
 class LockClusterTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 50) * Integer.getInteger("quorate.factor", 1);
 
     @Test
     void threeNodesNeverGrantConflictingLocks() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * seeds, and {@code -Dquorate.trace} the lines that a failure shows.
  */
 class SimulationTest {
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 150);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 50) * Integer.getInteger("quorate.factor", 1);
 
     @Test
     void noAcknowledgedCommitIsLostAndTheClusterComesBack() {

@@ -19,6 +19,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agent clusterfs on real superblocks. Memory is mounted in the place of a cluster file system. */
 @Tag("system")
+@Tag("nightly")
 class ClusterFsAgentTest {
     @TempDir
     private Path folder;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The agent {@code mysql} with the server that Debian packages. */
+@Tag("nightly")
 class MysqlAgentTest extends ServerAgentFixture {
     /** Its clients are told nothing of its socket, as in the configurations that RHEL comes with. */
     @Test

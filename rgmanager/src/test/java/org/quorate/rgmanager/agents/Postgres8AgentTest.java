@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent {@code postgres-8} with the server that Debian packages. */
+@Tag("nightly")
 class Postgres8AgentTest extends ServerAgentFixture {
     /** Makes an empty database of PostgreSQL; the test is skipped where there is none. */
     private void initialize(String data) {

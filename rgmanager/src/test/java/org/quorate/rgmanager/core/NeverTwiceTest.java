@@ -23,7 +23,7 @@ import org.quorate.time.Moment;
 @Tag("seeds")
 class NeverTwiceTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 100);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 34) * Integer.getInteger("quorate.factor", 1);
     private static final int LAST_VERSION = 1000;
     private static final String RM = """
             <failoverdomains>

@@ -34,6 +34,7 @@ import org.quorate.wire.Cbor;
 /** Predictions from the snapshots of simulated clusters, and what those clusters then do. */
 class PredictedServicesTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 10) * Integer.getInteger("quorate.factor", 1);
     private static final String DOMAINS = """
             <check name='link' program='true'/><failoverdomains>
               <failoverdomain name='only1' restricted='1'><failoverdomainnode name='n1'/></failoverdomain>
@@ -275,7 +276,7 @@ class PredictedServicesTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + Long.getLong("quorate.seeds", 30));
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -27,10 +27,11 @@ import org.quorate.rgmanager.whatif.ChangePreview;
 /** A change of configuration does exactly what was foretold of it: no agent more, no agent less. */
 class PreviewMatchesChangeTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 100) * Integer.getInteger("quorate.factor", 1);
     private static final Duration A_WHILE = Duration.ofSeconds(20);
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + 300);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")

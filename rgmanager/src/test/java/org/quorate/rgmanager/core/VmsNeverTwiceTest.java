@@ -19,7 +19,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 /** VMs on the way while members die, are cut off and lose their quorum: none runs twice. */
 class VmsNeverTwiceTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 20) * Integer.getInteger("quorate.factor", 1);
     private static final List<ServiceName> VMS = List.of(new ServiceName("vm:g"), new ServiceName("vm:h"));
     private static final List<ServiceRequest> REQUESTS = List.of(ServiceRequest.MIGRATE, ServiceRequest.MIGRATE,
             ServiceRequest.MIGRATE, ServiceRequest.ENABLE, ServiceRequest.ENABLE, ServiceRequest.RELOCATE,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Random and very large CIBs give a valid result that drops nothing silently; see {@link Imported#verified}. */
 class GeneratedCibsTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int SEEDS = Integer.getInteger("quorate.cibs", 200);
+    private static final int SEEDS = Integer.getInteger("quorate.cibs", 70) * Integer.getInteger("quorate.factor", 1);
     private static final int LARGE = 2000;
 
     @Test

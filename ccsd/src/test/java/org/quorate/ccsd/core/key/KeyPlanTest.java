@@ -23,7 +23,7 @@ import org.quorate.wire.Refused;
 
 class KeyPlanTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int SEEDS = 2000;
+    private static final int SEEDS = 700 * Integer.getInteger("quorate.factor", 1);
 
     /** A state is written {@code a} for one key, {@code a+b} when b is accepted, {@code a>b} after the switch. */
     @ParameterizedTest(name = "{3}")
