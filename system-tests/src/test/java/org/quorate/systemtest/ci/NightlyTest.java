@@ -53,7 +53,7 @@ class NightlyTest {
         true                                        | ''
         edit README.md                              | ''
         edit 'arbiter/a b'                          | table-arbiter-1 table-arbiter-2 qdisk nodes
-        mkdir model; git mv ansible/tasks model     | reseeded model rollout role hardened
+        mkdir model; git mv ansible/tasks model     | reseeded model rollout role hardened-role
         add qdisk/Fixture                           | qdisk
         add new/NewTest nightly installed           | nodes
         add trio/NewTest nightly installed alone    | alone
