@@ -98,7 +98,8 @@ public final class EpochSync {
                     fresh, known, context.records().all(), List.copyOf(adopted), workers.busy(),
                     context.records().locked(), context.records().lockings(), context.wallSeconds(),
                     events.unhandled(), context.history().numbers(), GroupMessage.Report.PROBES,
-                    context.configuration().maintained().contains(context.self()), attributes));
+                    context.configuration().maintained().contains(context.self()), attributes,
+                    reconciler.failbacksOfRestartedOwners(known)));
             exchange = Optional.of(reports);
             context.tell(summarizes ? reports.summary() : reports.report());
         }

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.OwedFailback;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
@@ -26,6 +27,7 @@ import org.quorate.rgmanager.core.placement.Targets;
 import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -91,8 +93,28 @@ final class Reconciler {
             context.records().resumeAll();
             targets.welcome(newcomers);
         }
+        if (newcomers.contains(context.self())) {
+            complete.failbacks().forEach(owed -> tracks.of(owed.service()).welcome(List.of(owed.node())));
+        }
         tracks.restore(inherited, context.now());
         inherited = PlacementMemory.NONE;
+    }
+
+    /**
+     * The owner of a service makes its failback, and a manager that has restarted has forgotten which are owed.
+     *
+     * @param known the managers of the last agreement, with their join numbers
+     */
+    List<OwedFailback> failbacksOfRestartedOwners(SortedMap<Integer, Long> known) {
+        var restarted = new TreeMap<>(context.members().managers());
+        known.forEach(restarted::remove);
+        if (restarted.isEmpty() || known.isEmpty()) {
+            return List.of();
+        }
+        return context.declared().stream().filter(service -> context.record(service).is(STARTED)
+                        && restarted.containsKey(context.record(service).owner()))
+                .flatMap(service -> tracks.of(service).newcomers().stream()
+                        .map(node -> new OwedFailback(service, node))).toList();
     }
 
     /** In a rehearsal, this member goes on from the memory of a real one. */
@@ -194,7 +216,16 @@ final class Reconciler {
             return runs && isMoveOwed(targets.ofPrimary(service), context.members().coordinator() == context.self());
         }
         return runs ? isMoveOwed(targets.of(service), acts)
-                : record.is(STARTING) || !record.is(DISABLED, FAILED) && targets.isDue(service);
+                : hasPlace(record) || !record.is(DISABLED, FAILED) && targets.isDue(service);
+    }
+
+    /**
+     * Whether a service has got its node, but cannot be moved from there yet: its start waits for locks or agents, or
+     * its owner has no manager. An obstacle to a new start says nothing about such a service.
+     */
+    private boolean hasPlace(ServiceRecord record) {
+        return record.is(STARTING) || record.is(STARTED) && context.presence(record.owner()) == Presence.SILENT
+                || workers.find(record.name()).filter(Worker::isStarting).isPresent();
     }
 
     /**

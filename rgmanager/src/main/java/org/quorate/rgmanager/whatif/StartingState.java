@@ -78,7 +78,7 @@ record StartingState(ManagerSnapshot state, List<VersionedRecord> records) {
         return new GroupMessage.Report(false, managers, records(), List.of(), List.of(), state.locked(), 1,
                 first.wallSeconds(), List.of(), List.of(), first.rules(), first.maintained(),
                 new AttributeReport(true, state.complete(), stored, Stamp.NONE, values.get(false),
-                        first.attributes().keepers(), state.complete(), 0, List.of()));
+                        first.attributes().keepers(), state.complete(), 0, List.of()), List.of());
     }
 
     /**

@@ -76,7 +76,7 @@ class TakingOverTest {
     void aServiceIsTakenOverFromANodeThatIsBackBeforeItIsKnownToBeFenced() {
         var ran = new ServiceRecord(SERVICE, 2, 0, ServiceState.STARTED, 0, 1000, false, false);
         var other = new GroupMessage.Report(false, new TreeMap<>(), List.of(new VersionedRecord(ran, 1, 1)), List.of(),
-                List.of(), false, 0, 1000, List.of(), List.of(), 0, false, null);
+                List.of(), false, 0, 1000, List.of(), List.of(), 0, false, null, null);
         tell(new ServicesEvent.Began(List.of(), List.of(), false));
         tell(new ServicesEvent.EpochInstalled(epoch(1, List.of(), member(1, 1, false), member(2, 1, true))));
         tell(new ServicesEvent.EpochInstalled(epoch(2, List.of(), member(1, 1, true), member(2, 1, true))));

@@ -289,7 +289,7 @@ public final class World {
     private static GroupMessage.Report ofLastRelease(GroupMessage.Report own) {
         return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
                 own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), 3, own.maintained(),
-                own.attributes());
+                own.attributes(), null);
     }
 
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */

@@ -55,11 +55,12 @@ public sealed interface GroupMessage {
      * @param rules    {@link #PROBES}; release 0.4.0 says 3, and ignores all orders beside a manager that says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
+     * @param failbacks what it remembers for the services of managers that have restarted; none from release 0.4.0
      */
     record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
-            boolean maintained, AttributeReport attributes) implements Reporting {
+            boolean maintained, AttributeReport attributes, List<OwedFailback> failbacks) implements Reporting {
         /** The rules of a manager that knows {@link Probe}. */
         public static final int PROBES = 4;
 
@@ -71,6 +72,7 @@ public sealed interface GroupMessage {
             unhandled = unhandled == null ? List.of() : List.copyOf(unhandled);
             attributes = attributes == null ? AttributeReport.NONE : attributes;
             decided = decided == null ? List.of() : List.copyOf(decided);
+            failbacks = failbacks == null ? List.of() : List.copyOf(failbacks);
         }
     }
 

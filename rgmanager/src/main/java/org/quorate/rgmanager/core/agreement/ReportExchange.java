@@ -77,6 +77,11 @@ public final class ReportExchange {
         return managers.keySet().stream().filter(node -> !managers.get(node).equals(before.get(node))).toList();
     }
 
+    /** The failbacks that any manager remembers for one that has restarted. */
+    public List<OwedFailback> failbacks() {
+        return reports.values().stream().flatMap(report -> report.failbacks().stream()).toList();
+    }
+
     /** Whether no manager is of release 0.4.0, which does not probe. */
     public boolean allProbe() {
         return reports.values().stream().allMatch(report -> report.rules() >= Report.PROBES);

@@ -8,7 +8,8 @@ public enum ReportPart {
     KNOWN, RECORDS, DECIDED, ATTRIBUTES;
 
     /** A report without any content. */
-    static final Report EMPTY = new Report(false, null, null, null, null, false, 0, 0, null, null, 0, false, null);
+    static final Report EMPTY =
+            new Report(false, null, null, null, null, false, 0, 0, null, null, 0, false, null, null);
 
     /** A report that has this part of another, and nothing else. */
     Report of(Report whole) {
@@ -20,6 +21,6 @@ public enum ReportPart {
         return new Report(rest.fresh(), source.apply(KNOWN).known(), source.apply(RECORDS).records(), rest.running(),
                 rest.busy(), rest.locked(), rest.lockings(), rest.wallSeconds(), rest.unhandled(),
                 source.apply(DECIDED).decided(), rest.rules(), rest.maintained(),
-                source.apply(ATTRIBUTES).attributes());
+                source.apply(ATTRIBUTES).attributes(), rest.failbacks());
     }
 }

@@ -133,6 +133,11 @@ public final class Track {
         nodes.forEach(node -> judged.put(node, Fit.BARRED));
     }
 
+    /** The members that count as new as soon as they can take the service. */
+    public List<Integer> newcomers() {
+        return judged.keySet().stream().filter(node -> judged(node) == Fit.BARRED).toList();
+    }
+
     /** The place was chosen by another member, or by older facts, so nobody has accepted its shortcoming. */
     public void doubt(int owner) {
         judged.remove(owner);

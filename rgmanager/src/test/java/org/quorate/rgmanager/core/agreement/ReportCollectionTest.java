@@ -71,6 +71,6 @@ class ReportCollectionTest {
         var record = new VersionedRecord(ServiceRecord.unwritten(new ServiceName("service:web")), version, 0);
         return new Report(false, new TreeMap<>(), version == 0 ? List.of() : List.of(record), List.of(),
                 List.of(new ServiceName("service:of" + node)), false, 0, 0, List.of(), List.of(), Report.PROBES,
-                false, AttributeReport.NONE);
+                false, AttributeReport.NONE, List.of());
     }
 }
