@@ -56,9 +56,10 @@ prepare_nightly() {
     rm -r "$download"
 }
 
-# The downloads of their root file systems overlap with the build. If they fail here, the tests try again and say why.
+# prepare_debian_machines ROOT...: the downloads of these root file systems overlap with the build. If they fail here,
+# the tests try again and say why.
 prepare_debian_machines() {
-    for root in debian-root hardened-root; do
+    for root; do
         nice sh "system-tests/src/test/site/$root.sh" "$PWD/system-tests/target/$root" > /dev/null 2>&1 &
     done
 }
