@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Sites;
 
 /** A cluster of node1, node2 and node3 with default settings, to which a test adds the service {@code db}. */
@@ -127,7 +127,7 @@ final class Nodes implements AutoCloseable {
 
     void await(String what, Callable<Boolean> condition) {
         try {
-            Awaitility.await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(condition);
+            Polling.await(what, LIMIT, Duration.ofMillis(500)).until(condition);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("waited in vain for " + what + "\n" + clustat(), e);
         }
