@@ -3,7 +3,6 @@ package org.quorate.systemtest.trio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -76,48 +75,5 @@ interface PolicyCases extends Cases {
                 Local machine trying to enable service:db...Success
                 service:db is now running on amcluster2""", "-e", "db");
         trio().awaitOn(1, "work:app");
-    }
-
-    @Test
-    @Order(5)
-    default void aStopGoesOnOnceItNeedNotWaitForItsDependent() {
-        trio().share("app.hangs", "");
-        var disabling = CompletableFuture.supplyAsync(() -> trio().clusvcadm(2, "-d", "db"));
-        trio().await("app stops", () -> trio().state("service:app").equals("stopping 1"));
-        assertThat(trio().where("work:db")).containsExactly(2);
-
-        trio().says(3, 0, "Resource groups locked", "-l");
-
-        assertThat(disabling.join().text()).endsWith("Success");
-        assertThat(trio().where("work:db")).isEmpty();
-        assertThat(trio().where("work:app")).containsExactly(1);
-        trio().unshare("app.hangs");
-        trio().says(3, 0, "Resource groups unlocked", "-u");
-        trio().clusvcadm(2, "-e", "db").text();
-        trio().awaitOn(1, "work:app");
-    }
-
-    @Test
-    @Order(6)
-    default void whatWasFrozenStaysWhenItsNodeDiesAndANodeThatJoinsLaterKnows() {
-        trio().says(1, 0, "Local machine freezing service:cold...Success", "-Z", "cold");
-        trio().blade(3).powerOff();
-        trio().awaitOn(1, "work:mail");
-        trio().awaitOn(1, "guest:guest");
-        assertThat(trio().where("work:cold")).isEmpty();
-        trio().says(1, 0, "Resource groups locked", "-l");
-        assertThat(trio().switched()).as("a node that was off is left off").isEmpty();
-        trio().blade(3).powerOn();
-        trio().settle();
-        trio().says(3, 0, "Resource groups locked", "-S");
-        trio().says(3, 245, "Local machine trying to enable service:cold...Failure: Service is frozen", "-e", "cold");
-        trio().says(3, 0, "Local machine unfreezing service:cold...Success", "-U", "cold");
-        trio().says(3, 0, "Resource groups unlocked", "-u");
-        trio().awaitOn(3, "work:cold");
-        // nofailback
-        assertThat(trio().where("work:mail")).containsExactly(1);
-        trio().says(3, 0, """
-                Trying to relocate service:mail to amcluster3...Success
-                service:mail is now running on amcluster3""", "-r", "mail", "-m", "amcluster3");
     }
 }

@@ -90,36 +90,4 @@ interface RequestCases extends Cases {
         trio().awaitOn(2, "work:db");
         trio().awaitOn(1, "work:app");
     }
-
-    @Test
-    @Order(3)
-    default void whatIsRefusedHasAReason() {
-        trio().says(1, 252, "Local machine trying to enable service:nosuch...Service does not exist", "-e", "nosuch");
-        trio().says(1, 248, "Trying to migrate service:web to amcluster2...Invalid operation for resource", "-M", "web",
-                "-m", "amcluster2");
-        trio().says(2, 1, """
-                'nosuch' not in membership list
-                No matches for 'nosuch' found""", "-r", "web", "-m", "nosuch");
-        trio().says(1, 0, "Local machine convalescing service:parts...Service is already running", "-c", "parts");
-        trio().says(1, 0, "Resource groups locked", "-l");
-        for (int node : List.of(1, 2, 3)) {
-            trio().says(node, 0, "Resource groups locked", "-S");
-        }
-        trio().says(3, 0, "Local machine disabling service:away...Success", "-d", "away");
-        trio().says(2, 250, "Local machine trying to enable service:away...Temporary failure; try again", "-e", "away");
-        trio().says(2, 0, "Resource groups unlocked", "-u");
-        trio().says(1, 0, "Resource groups unlocked", "-S");
-        trio().says(1, 0, """
-                Local machine trying to enable service:away...Success
-                service:away is now running on amcluster1""", "-e", "away");
-        // Everywhere runs something, so there is no room for one that wants a node for itself.
-        trio().says(1, 248, "Local machine trying to enable service:alone...Invalid operation for resource",
-                "-e", "alone");
-        assertThat(trio().where("work:alone")).isEmpty();
-        assertThat(trio().at(2, "clustat", "--why", "alone").out()).contains("refused: enable");
-        trio().says(1, 0, "Local machine freezing service:web...Success", "-Z", "web");
-        trio().says(3, 245, "Trying to relocate service:web...Failure: Service is frozen", "-r", "web");
-        trio().says(2, 245, "Local machine disabling service:web...Failure: Service is frozen", "-d", "web");
-        trio().says(2, 0, "Local machine unfreezing service:web...Success", "-U", "web");
-    }
 }

@@ -205,6 +205,14 @@ final class Trio implements AutoCloseable {
         return pid;
     }
 
+    /** Kills a node's rgmanager, and waits until the next one takes part. */
+    void restartManager(int node) {
+        long manager = blade(node).pidOf("rgmanager").orElseThrow();
+        blade(node).signal("rgmanager", "KILL");
+        await("another manager", () -> blade(node).pidOf("rgmanager").orElse(manager) != manager);
+        settle();
+    }
+
     /** The cluster.conf of a node with some text replaced and the next version. */
     String changed(int node, String from, String to) {
         String now = at(node, "cat", "/etc/cluster/cluster.conf").text();

@@ -57,10 +57,7 @@ interface UpdateCases extends Cases {
     default void aManagerThatIsKilledFindsItsServicesAgainAndOneThatIsStoppedGivesThemAway() {
         List<String> switched = trio().switched();
         int db = trio().pid("work:db");
-        long manager = trio().blade(2).pidOf("rgmanager").orElseThrow();
-        trio().blade(2).signal("rgmanager", "KILL");
-        trio().await("another manager", () -> trio().blade(2).pidOf("rgmanager").orElse(manager) != manager);
-        trio().settle();
+        trio().restartManager(2);
         trio().awaitOn(2, "work:db");
         assertThat(trio().pid("work:db")).isEqualTo(db);
         assertThat(trio().at(2, "/etc/init.d/rgmanager", "stop")).matches(Output::success, "stops");

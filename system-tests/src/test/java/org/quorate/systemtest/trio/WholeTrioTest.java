@@ -14,7 +14,8 @@ import org.quorate.systemtest.kit.Build;
 
 /** Adds the rarer subjects. They run among the others, because a case begins where the one before it has ended. */
 @Tag("nightly")
-class WholeTrioTest extends TrioTest implements VmCases, SafetyCases, FailedStartCases, ImportCases, CentralCases {
+class WholeTrioTest extends TrioTest implements VmCases, SafetyCases, FailedStartCases, ImportCases, CentralCases,
+        LockAndFreezeCases, RollingUpdateCases {
     @Test
     @Order(14)
     void whatClustatSaysInJsonKeepsToItsSchema() throws IOException {
