@@ -36,8 +36,12 @@ public final class NodeWait {
         var stored = new StateLine(context.paths().stateFolder().resolve("nodename"));
         String last = stored.read();
         boolean known = config.node(last).isPresent() && wish.nodeName().orElse(last).equals(last);
-        var node = known ? retry(context, config, wish, last) : ThisNode.find(config, wish);
-        note(context, Optional.empty());
+        ThisNode node;
+        try {
+            node = known ? retry(context, config, wish, last) : ThisNode.find(config, wish);
+        } finally {
+            note(context, Optional.empty());
+        }
         try {
             stored.write(node.node().name());
         } catch (IOException failed) {
