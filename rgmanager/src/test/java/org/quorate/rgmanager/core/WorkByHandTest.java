@@ -97,6 +97,31 @@ class WorkByHandTest {
                 .doesNotContainAnyElementsOf(Stream.of(second.split(" ")).map(one -> "[start] " + one).toList());
     }
 
+    @ParameterizedTest(name = "left on n{0}")
+    @ValueSource(ints = {1, 2})
+    void leaderStaysUntilItsMovedFollowerIsResumed(int node) {
+        boot(service(DISK) + "<service name='b' with='a'>" + APP + "</service>");
+        cluster.act(FREEZE, "b", 0);
+        cluster.stopByHand(1, "b");
+        cluster.startByHand(2, "b", "script:app");
+
+        // The preview of a resume probes like this.
+        cluster.order(new ServiceOrder.Probe(List.of(), true));
+        cluster.pass(30);
+        assertThat(owner()).as(cluster::story).isEqualTo(1);
+        assertThat(cluster.why("a").waitsFor()).contains("service:b");
+        var resume = new Plan.Step(Plan.Action.UNFREEZE, "service:b", "");
+        assertThat(cluster.preview(Optional.empty(), List.of(resume), Map.of()).services())
+                .anyMatch(change -> change.service().equals(A) && change.interrupts());
+
+        cluster.stopByHand(2, "b");
+        cluster.startByHand(node, "b", "script:app");
+        assertThat(cluster.act(UNFREEZE, "b", 0).result()).isEqualTo(SUCCESS);
+        cluster.pass(60);
+        assertThat(List.of(owner(), cluster.why("b").record().owner())).as(cluster::story).containsOnly(node);
+        assertThat(calls().contains("[stop] fs:disk")).as("the leader was interrupted").isEqualTo(node == 2);
+    }
+
     @Test
     void startsNowhereBesideADiskOnAnotherMountPoint() {
         boot(service(DISK));

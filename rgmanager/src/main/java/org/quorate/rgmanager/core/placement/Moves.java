@@ -122,6 +122,12 @@ final class Moves {
         if (unmanaged.isPresent()) {
             return new Wait(Reason.FROZEN, unmanaged.get());
         }
+        // Work by hand is not over before its pause is, and the probe for a preview must not move the leader.
+        var followersHold = PlacementRules.written(cluster).followersMovedByHand(service).stream()
+                .flatMap(follower -> targets.hold(follower).stream()).findFirst();
+        if (followersHold.isPresent()) {
+            return followersHold.get();
+        }
         if (!isMigratable() && !couldStartAgain()) {
             return new Wait(Reason.DEPENDENCY, new RefusalReasons(service, cluster).dependency());
         }

@@ -255,6 +255,12 @@ public final class PlacementRules {
                 && cluster.note(follower).failedStarts().containsKey(node));
     }
 
+    /** The services that are with a leader, and that somebody has moved to another node by hand. */
+    public List<ServiceName> followersMovedByHand(ServiceName leader) {
+        return groupOf(leader).stream().skip(1)
+                .filter(follower -> new SightingRules(cluster, follower).adopter().isPresent()).toList();
+    }
+
     /** Why a node is tried last for a service. */
     Optional<String> failedStart(ServiceName service, int node) {
         return new SightingRules(cluster, service).demerit(node);
