@@ -9,7 +9,6 @@ parts=() usual=() chosen=() options=()
 declare -A ignored=() inputs=() lanes=()
 
 git() { command git -c safe.directory='*' "$@"; }
-passed=$(git rev-parse --git-common-dir)/quorate-passed
 
 # part NAME [PATHSPEC...]: declares a part. All files but the named ones are its inputs, so a new folder is never missed.
 part() {
@@ -80,6 +79,8 @@ choose_parts() {
         yes) exec printf '%s\n' "${named[@]}" ;;
         tests) print_tests "${named[@]}"; exit ;;
     esac
+    # The lists above need no repository, because the quick tests read them in a source archive too.
+    passed=$(git rev-parse --git-common-dir)/quorate-passed
     for name in "${parts[@]}"; do
         is_in "$name" "${named[@]}" || continue
         inputs[$name]=$(checksum "$name")
