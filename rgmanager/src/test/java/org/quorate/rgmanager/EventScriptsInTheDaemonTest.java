@@ -153,8 +153,11 @@ class EventScriptsInTheDaemonTest {
                 """);
         start("<event name=\"place\" priority=\"10\" file=\"place\"/>");
         awaitStates(ServiceState.STOPPED, ServiceState.STARTED);
+        // The script's decision against web comes after db has started, and would cancel a start that is under way.
+        await().atMost(SOON).until(() -> (RgReply.Explained) ask(new RgRequest.ExplainQuery(WEB)),
+                reply -> reply.explanation().waitsFor().contains("it does not start by itself"));
         var refused = act(ServiceRequest.ENABLE, WEB);
-        assertThat(refused.result()).isEqualTo(ServiceResult.DEPENDENCY);
+        assertThat(refused.result()).as(refused.why()).isEqualTo(ServiceResult.DEPENDENCY);
         assertThat(refused.why()).isEqualTo("event script place does not allow it");
         assertThat(act(ServiceRequest.STOP_USER, DB).result()).isEqualTo(ServiceResult.SUCCESS);
         awaitStates(ServiceState.STOPPED, ServiceState.STOPPED);
