@@ -107,6 +107,11 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
                 && data.control().state() == Control.State.SHUT_DOWN;
     }
 
+    /** Whether the cluster has begun to promote it, and has not finished. */
+    boolean hasUnfinishedPromotion() {
+        return kind == Kind.OURS && mark().phase() == Mark.Phase.PROMOTING;
+    }
+
     /** Whether it waits for a clone with the mark of a promotion, and {@link Mark#OUTDATED} would say as much. */
     boolean hasLostPromotion() {
         return needsClone() && !mark().needsStandbySignal() && Mark.OUTDATED.generation() < record.oldest();

@@ -41,9 +41,12 @@ final class Replica {
                     round.data().leftAt()), "has followed a server that was promoted by hand; "
                     + (round.hasLeader() ? "quorate.clone replaces this copy" : "waiting for that node"))).succeed();
         }
-        if (round.hasLeader() && copy.hasLostPromotion() && !round.data().has(Data.Flag.CLONE_REQUEST)) {
-            // Its mark excuses a missing standby.signal, so the clone would overwrite a later promotion by hand.
+        // The mark of a promotion excuses a missing standby.signal, so it would hide a later promotion by hand.
+        if (round.hasLeader() && copy.hasLostPromotion()) {
             return round.then(new Step.WriteMark(Mark.OUTDATED));
+        }
+        if (copy.hasUnfinishedPromotion()) {
+            return abandonPromotion(round, copy);
         }
         var repair = repairs.due(round, copy);
         if (repair.isPresent() && round.hasLeader()) {
@@ -74,10 +77,15 @@ final class Replica {
                 .succeed());
     }
 
+    /** The mark stays until the server has stopped, because a promotion whose call was cut short may still finish. */
+    private Round abandonPromotion(Round round, Copy copy) {
+        return round.server().is(Phase.ABSENT)
+                ? round.then(new Step.WriteMark(Mark.of(copy.mark().generation(), Mark.Phase.FOLLOWING)))
+                : shutdown.advance(round.publish(stateWithoutPosition(copy))).awaitOrSucceed();
+    }
+
     private static Optional<Mark> dueMark(Round round, Copy copy) {
-        // A promotion whose call was cut short may still finish, and only its mark explains the missing standby.signal.
-        if (copy.kind() != Copy.Kind.OURS
-                || copy.mark().phase() == Mark.Phase.PROMOTING && !round.server().is(Phase.ABSENT)) {
+        if (copy.kind() != Copy.Kind.OURS) {
             return Optional.empty();
         }
         var mark = copy.mark();

@@ -41,8 +41,8 @@ class InstanceTest {
         return new Facts(Optional.of(new ClusterView("a", true, nodes, nodes, record, List.of())),
                 new Data(Data.Content.DATABASE, control, Optional.of(mark), List.of(Data.Flag.STANDBY_SIGNAL), 1,
                         new TreeMap<>(), 0, List.of()),
-                new Server(phase, true, false, 5432, wiring, Server.Helpers.NONE, Server.Checkpoints.NONE,
-                        Optional.of(session)), Job.NONE, Optional.empty());
+                new Server(phase, phase != Server.Phase.ABSENT, false, 5432, wiring, Server.Helpers.NONE,
+                        Server.Checkpoints.NONE, Optional.of(session)), Job.NONE, Optional.empty());
     }
 
     private static List<Step> check(Instance instance, Facts facts) {
@@ -51,21 +51,44 @@ class InstanceTest {
     }
 
     @Test
-    void aCheckKeepsTheMarkOfAPromotionThatMayStillFinish() {
+    void aCheckKeepsTheMarkOfAPromotionThatMayStillFinishAndStopsItsServer() {
         var facts = facts(2, Mark.of(1, Mark.Phase.PROMOTING), Server.Phase.STANDBY,
                 Wiring.detached(Wiring.Archive.HISTORY), Session.Replay.NONE);
 
-        assertThat(check(new Instance(OPTIONS), facts)).noneMatch(Step.WriteMark.class::isInstance);
+        assertThat(check(new Instance(OPTIONS), facts)).noneMatch(Step.WriteMark.class::isInstance)
+                .contains(new Step.StopServer(Step.Force.FAST));
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # generation | oldest | member | state of b | because
+          2          | 1      | a      | replica    | the promotion was never stored
+          3          | 1      | a      | replica    | the next record still names the copy
+          3          | 1      | c      | replica    | the next record does not name the copy
+          3          | 3      | c      | replica    | the copy needs a clone, and there is no primary
+          4          | 1      | a      | 4 primary  | a later record means another copy of the node
+        """)
+    void theMarkOfAFailedPromotionGoesOnceTheServerHasStopped(int generation, int oldest, String member, String state,
+            String because) {
+        var own = facts(1, Mark.of(2, Mark.Phase.PROMOTING), Server.Phase.ABSENT, Wiring.DETACHED, Session.Replay.NONE);
+        var record = new PrimaryRecord(generation, "7", 15, 5432, 1, oldest, "b", List.of(member));
+        var view = own.view().map(old -> old.with(record).with(new ClusterView.Value("b", Attribute.STATE, state)));
+
+        assertThat(check(new Instance(OPTIONS), new Facts(view, own.data(), own.server(), Job.NONE, Optional.empty())))
+                .as(because).containsExactly(new Step.WriteMark(Mark.of(2, Mark.Phase.FOLLOWING)));
     }
 
     @ParameterizedTest
-    @CsvSource({"PROMOTING, 3", "FORKED, 1"})
-    void aCopyWhosePromotionHasFailedGetsAMarkThatShowsAPromotionByHand(Mark.Phase phase, int oldest) {
+    @CsvSource({"PROMOTING, 3, STANDBY_SIGNAL", "FORKED, 1, STANDBY_SIGNAL", "PROMOTING, 3, CLONE_REQUEST",
+        "FORKED, 1, CLONE_REQUEST"})
+    void aCopyWhosePromotionHasFailedGetsAMarkThatShowsAPromotionByHand(Mark.Phase phase, int oldest, Data.Flag flag) {
         var own = facts(1, Mark.of(2, phase), Server.Phase.STANDBY, Wiring.DETACHED, Session.Replay.NONE);
         var view = own.view().map(old -> old.with(new PrimaryRecord(3, "7", 15, 5432, 2, oldest, "b", List.of()))
                 .with(new ClusterView.Value("b", Attribute.STATE, "3 primary")));
+        var data = new Data(Data.Content.DATABASE, own.data().control(), own.data().mark(), List.of(flag), 1,
+                new TreeMap<>(), 0, List.of());
 
-        assertThat(check(new Instance(OPTIONS), new Facts(view, own.data(), own.server(), Job.NONE, Optional.empty())))
+        assertThat(check(new Instance(OPTIONS), new Facts(view, data, own.server(), Job.NONE, Optional.empty())))
                 .containsExactly(new Step.WriteMark(Mark.OUTDATED));
     }
 

@@ -187,6 +187,9 @@ final class Machine {
                     disk.flags.removeAll(List.of(Data.Flag.PROMOTE_REQUEST, Data.Flag.CLONE_REQUEST));
             case Step.StartServer(boolean asStandby) -> start(asStandby);
             case Step.Configure(var wiring) -> {
+                if (wiring.upstream().isPresent() && call.orElseThrow().action() != Call.Action.PROMOTE) {
+                    requireNoMarkOfPromotion();
+                }
                 server.filter(running -> !running.startedByHand).ifPresent(running -> running.wiring = wiring);
                 knowsWiring = true;
             }
@@ -213,7 +216,10 @@ final class Machine {
             case Step.AskSource(var record) -> source = Optional.of(primary(record).map(primary -> new Source(
                     primary.checkpointTimeline < record.timeline() ? "no checkpoint" : "",
                     primary.wal.orElseThrow().oldest)).orElse(new Source("no connection", 0)));
-            case Step.StartClone start -> begin(Job.Kind.CLONE, start.record());
+            case Step.StartClone start -> {
+                requireNoMarkOfPromotion();
+                begin(Job.Kind.CLONE, start.record());
+            }
             case Step.StartRewind(var record) -> {
                 disk.flags.add(Data.Flag.REWINDING);
                 begin(Job.Kind.REWIND, record);
@@ -229,6 +235,13 @@ final class Machine {
                     throw new AssertionError("this model has no archive");
         }
         return true;
+    }
+
+    /** Such a mark excuses a missing standby.signal, so it would hide a promotion by hand. */
+    private void requireNoMarkOfPromotion() {
+        World.require(disk.mark.map(Mark::phase)
+                .filter(phase -> phase == Mark.Phase.PROMOTING || phase == Mark.Phase.FORKED).isEmpty(),
+                name + " keeps the mark of its promotion beside another primary");
     }
 
     private void start(boolean asStandby) {

@@ -331,4 +331,19 @@ class PostgresFaultsTest extends OnPostgresNodes {
         await().until(() -> !postmaster.isAlive());
         assertThat(a.root.resolve("run/quorate-postgres/db")).doesNotExist();
     }
+
+    @Test
+    void aReplicaWhosePromotionHasFailedIsPromotedGenerationsLater() throws IOException {
+        create(3, "on").form();
+        a.sql("insert into t values (1)");
+        c.asOwner("sed -i 's/$/ promoting/' data/quorate.generation");
+
+        switchOver(a, b);
+        cluster.awaitSynchronous(a, c);
+        switchOver(b, a);
+        awaitWell(b, c);
+        switchOver(a, c);
+
+        assertThat(c.rows()).isEqualTo("1");
+    }
 }
