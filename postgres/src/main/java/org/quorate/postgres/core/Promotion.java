@@ -150,6 +150,10 @@ final class Promotion {
         if (!copy.isListed()) {
             return refuse(round, "this node may lack acknowledged commits");
         }
+        if (round.facts.job().state() != Job.State.NONE) {
+            // The primary may have made this node a member just as the clone began.
+            return refuse(round, "a clone is replacing this node's data");
+        }
         var manual = ManualPrimary.elsewhere(round.view());
         if (manual.isPresent()) {
             return refuse(round, "this node " + manual.get());

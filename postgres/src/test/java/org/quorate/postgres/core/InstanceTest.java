@@ -92,6 +92,19 @@ class InstanceTest {
                 .containsExactly(new Step.WriteMark(Mark.OUTDATED));
     }
 
+    @ParameterizedTest
+    @CsvSource({"RUNNING", "SUCCEEDED"})
+    void aCopyThatACloneIsReplacingIsNotPromoted(Job.State state) {
+        var own = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.ABSENT, Wiring.DETACHED, Session.Replay.NONE);
+        var cloning = new Facts(own.view(), own.data(), own.server(), new Job(Job.Kind.CLONE, state, 2, ""),
+                Optional.empty());
+        var instance = new Instance(OPTIONS);
+        instance.begin(new Call(Call.Action.PROMOTE, "", 2, Moment.START));
+
+        assertThat(instance.next(cloning, Moment.START)).containsExactly(
+                new Step.Answer(Step.Result.FAILURE, "cannot promote: a clone is replacing this node's data"));
+    }
+
     @Test
     void aRecordThatLooksStoredIsStoredAgainAfterAFailure() {
         var facts = facts(1, Mark.of(2, Mark.Phase.FOLLOWING), Server.Phase.PRIMARY,
