@@ -157,7 +157,10 @@ final class Reconciler {
         services.stream().sorted(context.configuration().startOrder()).forEach(this::reconcile);
     }
 
-    /** Notes a new version of a record, and returns whether there is one. Each stop judges the place anew. */
+    /**
+     * Notes a new version of a record, and returns whether there is one. Each stop judges the place anew, except that
+     * of a restart, which chooses no place.
+     */
     private boolean see(ServiceName service) {
         var track = tracks.of(service);
         if (!track.see(context.records().version(service), context.now())) {
@@ -168,7 +171,8 @@ final class Reconciler {
         boolean judged = track.noteOwner(record) && record.is(STOPPED);
         if (record.is(STARTING, STARTED)) {
             tracks.unplan(service);
-        } else if (targets.hasPreferences(service) && !judged) {
+        } else if (targets.hasPreferences(service) && !judged
+                && workers.find(service).filter(Worker::isRestarting).isEmpty()) {
             track.judge(targets.ranking(service));
         }
         return true;
@@ -220,12 +224,12 @@ final class Reconciler {
     }
 
     /**
-     * Whether a service has got its node, but cannot be moved from there yet: its start waits for locks or agents, or
-     * its owner has no manager. An obstacle to a new start says nothing about such a service.
+     * Whether a service has got its node, but cannot be moved from there yet: its start or restart waits for locks or
+     * agents, or its owner has no manager. An obstacle to a new start says nothing about such a service.
      */
     private boolean hasPlace(ServiceRecord record) {
         return record.is(STARTING) || record.is(STARTED) && context.presence(record.owner()) == Presence.SILENT
-                || workers.find(record.name()).filter(Worker::isStarting).isPresent();
+                || workers.find(record.name()).filter(one -> one.isStarting() || one.isRestarting()).isPresent();
     }
 
     /**

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.RgRequest;
@@ -63,6 +64,21 @@ class OwedFailbackTest {
         cluster.world.membership.settle(owner);
 
         assertRunsOn(service, 1);
+    }
+
+    @Test
+    void outlastsARestartOfTheService() {
+        var failed = cluster.world.node(3);
+        cluster.world.fencingFails = true;
+        cluster.world.crash(failed);
+        take("join");
+
+        cluster.act(ServiceRequest.RESTART, "a", 0);
+        assertRunsOn("a", 2);
+        failed.victim = false;
+        cluster.world.membership.settle(failed);
+
+        assertRunsOn("a", 1);
     }
 
     private void assertRunsOn(String service, int node) {

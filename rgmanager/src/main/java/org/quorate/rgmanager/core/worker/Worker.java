@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.worker;
 import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
 import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
 import static org.quorate.api.rgmanager.ServiceRequest.START;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
@@ -157,6 +158,11 @@ public final class Worker {
     /** Whether its job is a start that the cluster has decided on, which may still wait for its locks. */
     public boolean isStarting() {
         return queue.current().filter(job -> job.request() == START).isPresent();
+    }
+
+    /** Whether its job is to stop the service and start it here again. */
+    public boolean isRestarting() {
+        return queue.current().filter(job -> job.request() == RESTART).isPresent();
     }
 
     /** Whether it does or will do anything but a routine check. */
