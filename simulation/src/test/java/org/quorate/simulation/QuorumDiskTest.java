@@ -69,6 +69,8 @@ class QuorumDiskTest {
             QuorumDiskScenario.withoutFaults(seed, nodes + "-nodes.conf", "votes='" + votes + "'")
                     .with(site -> site.world().watch(this::record))
                     .leftToItselfAfter(site -> {
+                        // Otherwise the simulated group can take a cut-off node back in, which JGroups cannot.
+                        site.group().judgeSilenceLocally();
                         inquorate.clear();
                         poweredOff.clear();
                         at(site, survivors).forEach(node -> expected.add(node.machine().id()));
