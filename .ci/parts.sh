@@ -47,7 +47,7 @@ checksum() {
 
 # choose_parts ARGUMENT...: sets chosen and options from the command line. Exits if there is nothing to run.
 choose_parts() {
-    local word name named=() changed=no list=no affected since=
+    local word name named=() changed=no list=no changes affected since=
     while [ $# -gt 0 ]; do
         word=$1
         shift
@@ -55,15 +55,19 @@ choose_parts() {
             -h | --help) exec sed -n '1d; /^# shellcheck/q; /^#/!q; s/^# \?//p' ".ci/$tier" ;;
             --list) list=yes ;;
             --tests) list=tests ;;
-            --release) named+=("${parts[@]}") ;;
+            --release)
+                [ ${#parts[@]} -gt ${#usual[@]} ] || refuse "only .ci/nightly has --release"
+                named+=("${parts[@]}") ;;
             --since)
                 declare -F affected_parts > /dev/null || refuse "only .ci/nightly has --since; use --changed"
-                since=$(git rev-parse -q --verify --end-of-options "${1:-}^{commit}") ||
-                    refuse "'${1:-}' after --since is no commit; name one, such as main"
+                since=${1:-}
+                git rev-parse -q --verify --end-of-options "$since^{commit}" > /dev/null ||
+                    refuse "'$since' after --since is no commit; name one, such as origin/main"
                 shift ;;
             --since=*) set -- --since "${word#*=}" "$@" ;;
             --changed) changed=yes ;;
-            -*) options+=("$word") ;;
+            -[DP]?*) options+=("$word") ;;
+            -*) refuse "there is no option '$word', and Maven gets only -DNAME=VALUE and -PPROFILE; see --help" ;;
             *)
                 is_in "$word" "${parts[@]}" || refuse "there is no part '$word'; choose from: ${parts[*]}"
                 named+=("$word") ;;
@@ -71,9 +75,11 @@ choose_parts() {
     done
     [ ${#named[@]} -gt 0 ] || named=("${usual[@]}")
     if [ -n "$since" ]; then
-        affected=$(affected_parts "$since")
+        changes=$(changed_files "$since")
+        [ -n "$changes" ] || { echo "$tier: no file differs from $since, so no part runs" >&2; exit 0; }
+        affected=$(affected_parts "$changes")
         mapfile -t named < <(printf '%s\n' "${named[@]}" | grep -xF "$affected")
-        [ ${#named[@]} -gt 0 ] || { echo "$tier: the changes affect no part" >&2; exit 0; }
+        [ ${#named[@]} -gt 0 ] || { echo "$tier: the changes affect none of the chosen parts" >&2; exit 0; }
     fi
     case $list in
         yes) exec printf '%s\n' "${named[@]}" ;;

@@ -1,12 +1,15 @@
 # shellcheck shell=bash disable=SC2154
 # The parts of the nightly that a change affects. Sourced after selection.sh.
 
-# affected_parts COMMIT: one on each line, some more than once. Files that are not committed yet count too.
+# changed_files COMMIT: one on each line. Files that are not committed yet count too.
+changed_files() {
+    git -c core.quotePath=false diff --no-renames --name-only "$1" -- &&
+        git -c core.quotePath=false ls-files --others --exclude-standard
+}
+
+# affected_parts FILES: one on each line, some more than once.
 affected_parts() {
-    local file name changes
-    changes=$(git -c core.quotePath=false diff --no-renames --name-only "$1" -- &&
-        git -c core.quotePath=false ls-files --others --exclude-standard) || return
-    [ -n "$changes" ] || return 0
+    local file name changes=$1
     while IFS= read -r file; do parts_in_table "$file"; done <<< "$changes"
 
     # A class that is no test stands for the tests of its package.
@@ -25,6 +28,7 @@ parts_in_table() {
     local row pattern name
     while read -ra row; do
         [[ ${row[0]:-#} != \#* && $1 == ${row[0]} ]] || continue
+        [ "${row[1]:-}" != '*' ] || echo "$tier: $1 affects every part, by .ci/subjects" >&2
         for pattern in "${row[@]:1}"; do
             for name in "${parts[@]}"; do
                 [[ $name != $pattern ]] || echo "$name"

@@ -65,8 +65,29 @@ class NightlyTest {
 
     @Test
     void anUnknownFolderAffectsAllUsualParts() {
-        assertThat(sh("edit new/file; .ci/nightly --since=HEAD --list").text())
-                .isEqualTo(sh(".ci/nightly --list").text()).doesNotContain("upgrades", "rebuild", "arm64", "vm");
+        Output run = sh("edit new/file; .ci/nightly --since=HEAD --list");
+
+        assertThat(run.text()).isEqualTo(sh(".ci/nightly --list").text())
+                .doesNotContain("upgrades", "rebuild", "arm64", "vm");
+        assertThat(run.err()).hasLineCount(1).contains("new/file affects every part");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        true               | no file differs from HEAD
+        edit ansible/tasks | the changes affect none of the chosen parts
+        """)
+    void sinceSaysWhyItRunsNothing(String change, String why) {
+        assertThat(sh(change + "; .ci/nightly --since HEAD model").err()).hasLineCount(1).contains(why);
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource({"run, --chnaged", "run, -list", "run, --release", "nightly, --sinse=HEAD", "nightly, -D"})
+    void refusesAnUnknownOption(String tier, String option) {
+        Output run = sh(".ci/" + tier + " " + option + " --list");
+
+        assertThat(run.status()).isEqualTo(2);
+        assertThat(run.err()).hasLineCount(1).contains(option);
     }
 
     @ParameterizedTest
