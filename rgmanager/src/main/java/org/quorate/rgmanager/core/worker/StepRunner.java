@@ -334,10 +334,10 @@ final class StepRunner {
             context.targets().tracks().plan(service, ask.target());
         }
         long number = ++numbers;
-        waitFor(new WaitCondition.Reply(number));
+        waitFor(new WaitCondition.Reply(number, starts));
         boolean enabling = enables && ask.isStart() && record().is(DISABLED);
         peerCalls.ask(ask.target(), request, service, 0, enabling, cause, answer -> {
-            if (waiting instanceof WaitCondition.Reply(long awaited) && awaited == number) {
+            if (waiting instanceof WaitCondition.Reply(long awaited, _) && awaited == number) {
                 go(ask.then().apply(ask.isStart() ? sure(answer) : answer));
             }
         });

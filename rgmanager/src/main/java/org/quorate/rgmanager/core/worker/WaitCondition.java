@@ -32,8 +32,8 @@ sealed interface WaitCondition {
     /** The end of a single agent, with its exit code and its last lines. */
     record Agent(BiFunction<Integer, String, RequestStep> then) implements WaitCondition {}
 
-    /** An answer of another member. */
-    record Reply(long number) implements WaitCondition {}
+    /** An answer of another member. Only a request that starts the service can wait in that member's queue. */
+    record Reply(long number, boolean starts) implements WaitCondition {}
 
     /** That time passes, or the condition holds. */
     record Pause(long number, RequestStep.Await step) implements WaitCondition {}

@@ -201,6 +201,9 @@ public final class Worker {
 
     private Optional<ServiceResult> refusal(Job job) {
         boolean fromPeer = job.origin() instanceof Job.Origin.Peer;
+        if (fromPeer && couldCloseCycle(job)) {
+            return Optional.of(ServiceResult.DEADLOCK);
+        }
         if (!context.reconfiguring(service) || !fromPeer) {
             return queue.refusal(job);
         }
@@ -209,6 +212,17 @@ public final class Worker {
             case START_REMOTE, START_RECOVER -> Optional.of(ServiceResult.NO_SERVICE);
             case STATUS_ELSEWHERE, ARRIVED -> Optional.of(ServiceResult.TRY_AGAIN);
             default -> queue.refusal(job);
+        };
+    }
+
+    /**
+     * Whether a peer asks for a start while this worker waits for another's. The last request of a cycle always finds
+     * its receiver waiting, so refusing these keeps workers from waiting for each other.
+     */
+    private boolean couldCloseCycle(Job job) {
+        return runner.waiting() instanceof WaitCondition.Reply(_, boolean starts) && starts && switch (job.request()) {
+            case START_REMOTE, START_RECOVER, ENABLE -> true;
+            default -> false;
         };
     }
 
