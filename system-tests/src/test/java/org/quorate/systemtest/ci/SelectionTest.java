@@ -39,11 +39,14 @@ class SelectionTest {
         cases = DeclaredCase.all(Build.HOME);
         parts = new ArrayList<>(List.of(new Part("run quick", List.of("!system", "!installed", "!nightly"),
                 cases.stream().map(DeclaredCase::source).collect(Collectors.toSet()))));
-        for (String tier : List.of("run", "nightly")) {
-            Output.of(Duration.ofMinutes(2), List.of(Build.HOME + "/.ci/" + tier, "--release", "--tests")).text()
-                    .lines().map(line -> line.split(":", -1)).forEach(row -> parts.add(
-                            new Part(tier + " " + row[0], List.of(row[1].split(" & ")), Set.of(row[2].split(" ")))));
-        }
+        addParts("run");
+        addParts("nightly", "--release");
+    }
+
+    private static void addParts(String tier, String... options) {
+        var command = Stream.concat(Stream.of(Build.HOME + "/.ci/" + tier, "--tests"), Stream.of(options)).toList();
+        Output.of(Duration.ofMinutes(2), command).text().lines().map(line -> line.split(":", -1)).forEach(row ->
+                parts.add(new Part(tier + " " + row[0], List.of(row[1].split(" & ")), Set.of(row[2].split(" ")))));
     }
 
     private static List<String> partsOf(DeclaredCase test) {
