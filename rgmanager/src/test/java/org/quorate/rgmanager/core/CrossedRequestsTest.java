@@ -31,10 +31,12 @@ class CrossedRequestsTest {
             pass(world, 15_000);
             world.exitCodes.put("start " + resource, 1);
 
+            // A relocation refuses other requests, which makes a cycle rarer.
+            boolean moves = seed % 2 == 0;
             var clients = new ArrayList<Long>();
             for (int order = 0; order < 12; order++) {
-                var request = ORDERS.get(chance.nextInt(ORDERS.size()));
-                int target = request == ServiceRequest.RESTART ? 0 : chance.nextInt(4);
+                var request = ORDERS.get(chance.nextInt(moves ? 3 : 2));
+                int target = moves && request != ServiceRequest.RESTART ? chance.nextInt(4) : 0;
                 clients.add(world.ask(world.node(1 + chance.nextInt(3)),
                         new RgRequest.Act(request, ServiceName.parse(service), target, false)));
                 pass(world, chance.nextInt(200));
