@@ -147,10 +147,6 @@ final class Cluster implements AutoCloseable {
     void awaitWell() {
         Blade first = nodes().getFirst();
         waiting("the verdict well").pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
-            // A start that falls into the outage fails, and the warning rightly stands until somebody clears it.
-            if (verdicts.now().contains("start-failed") && verdicts.seen().contains("no-network")) {
-                first.run("quorate", "service", "clear", "shop").text();
-            }
             if (verdicts.now().equals(Set.of("service-recovered"))) {
                 first.run("sh", "-c", "clusvcadm -Z shop && clusvcadm -U shop").text();
             }

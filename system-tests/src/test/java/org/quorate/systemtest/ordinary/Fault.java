@@ -12,11 +12,12 @@ import org.quorate.demo.site.Blade;
  * @param before prepares the cluster; its time does not count
  * @param inject gets the cluster and the service's owner; returns when the fault has passed or has been acted on
  * @param reported whether the verdict must show it
+ * @param failsStarts whether the service cannot start on any node while it lasts
  */
 record Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer<Cluster, Blade> inject,
-        boolean reported) {
+        boolean reported, boolean failsStarts) {
     Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer<Cluster, Blade> inject) {
-        this(title, reboots, before, inject, true);
+        this(title, reboots, before, inject, true, false);
     }
 
     Fault(String title, Reboots reboots, BiConsumer<Cluster, Blade> inject) {
@@ -25,7 +26,12 @@ record Fault(String title, Reboots reboots, Consumer<Cluster> before, BiConsumer
 
     /** The same fault, which is repaired before a verdict could show it. */
     Fault unreported() {
-        return new Fault(title, reboots, before, inject, false);
+        return new Fault(title, reboots, before, inject, false, failsStarts);
+    }
+
+    /** The same fault, which leaves no node an interface for the service's address. */
+    Fault failingStarts() {
+        return new Fault(title, reboots, before, inject, reported, true);
     }
 
     /** The nodes that may boot again, whether they were fenced or rebooted themselves. */

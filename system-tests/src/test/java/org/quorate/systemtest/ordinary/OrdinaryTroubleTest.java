@@ -167,6 +167,10 @@ class OrdinaryTroubleTest {
         cluster.await(fault.title() + ": a verdict other than well",
                 () -> !fault.reported() || !cluster.verdicts().seen().isEmpty());
         log(cell, "    problems of " + cell + ": " + cluster.verdicts().seen());
+        if (fault.failsStarts()) {
+            // The warning of a start that fell into the fault rightly stands until somebody clears it.
+            cluster.nodes().getFirst().run("quorate", "service", "clear", "shop").text();
+        }
         cluster.awaitWell();
     }
 

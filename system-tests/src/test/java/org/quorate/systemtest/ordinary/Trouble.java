@@ -50,11 +50,11 @@ enum Trouble {
     List<Fault> faults(Layout layout) {
         return switch (this) {
             case LINKS -> List.of(new Fault("All links are down for 25 s", afterPartition(layout),
-                    (cluster, _) -> switchOutage(cluster, Links.UNPLUGGED)));
+                    (cluster, _) -> switchOutage(cluster, Links.UNPLUGGED)).failingStarts());
             case MULTICAST -> List.of(new Fault("Multicast stops for 25 s", afterPartition(layout),
                     (cluster, _) -> switchOutage(cluster, Links.NO_MULTICAST)));
             case INTERFACE -> List.of(new Fault("The interface is made anew", Reboots.NONE, Trouble::restartNetwork)
-                    .unreported());
+                    .unreported().failingStarts());
             case STORAGE -> List.of(new Fault("Storage hangs and returns unevenly", Reboots.NONE,
                     Trouble::storageOutage));
             case KILLED -> layout.daemons().stream().map(Trouble::killed).toList();
