@@ -99,11 +99,13 @@ inline count_votes(set, result) {
 }
 
 /*
- * Rule 3. A member is in the newest formed record with its present incarnation.
+ * Rule 3. A member is in the newest formed record with its present incarnation. After a takeover by nodes that had
+ * lost their files, several formed records may have that number. Then each needs such a member.
  * Rule 8. clean_start skips this; with wait_for_all, only if all nodes are present.
  */
 inline find_warm() {
-    EACH_RECORD(r) { WHEN(IN(merged & marked, r) && (record[r].members & met), warm = true) }
+    warm = (merged & marked) != 0;
+    EACH_RECORD(r) { WHEN(IN(merged & marked, r) && (record[r].members & met) == 0, warm = false) }
     warm = warm || WITH(CLEAN_START) && (!WITH(WAIT_FOR_ALL) || MEMBERS == ALL_NODES)
 }
 
