@@ -104,12 +104,13 @@ abstract class DatabaseFaults {
         site.everywhere(node -> site.await("it is armed, and has the arbiter's vote",
                 () -> site.sh(node, "cman_tool status").matches("(?s).*Quorum device votes: 1.*Watchdog.*")));
 
-        // A node that rejoins without state needs no fencing, and a fast one boots before the other's wait has ended.
+        // The node must stay out after its reset: if it rejoined before its peer's wait ends, it would need no fencing.
         int victim = inject("reset by the watchdog", node -> site.sh(node,
                 "systemctl disable quorate.target && sync && kill -STOP $(cat /run/cluster/cmand.pid)"));
 
         assertThat(cluster.fencingsOf(victim)).contains("watchdog");
-        site.await("it has booted", () -> site.at(victim, "systemctl enable --now quorate.target").success());
+        site.await("it answers again", () -> !site.boot(victim).isEmpty());
+        site.sh(victim, "systemctl enable --now quorate.target");
         owner();
         // WDIOF_CARDRESET of linux/watchdog.h: the device has caused the last reboot.
         assertThat(site.sh(victim, "cd /sys/class/watchdog/watchdog0; echo $(cat identity bootstatus)"))
