@@ -70,11 +70,16 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
         return String.join("\n", lines) + "\n";
     }
 
-    /** Two-node mode and an override expect fewer votes than there are. */
+    /**
+     * The votes that cmand expects, in which a vote that one node holds for another counts once. Two-node mode expects
+     * one vote of the two that there are, and an override may expect fewer than are present.
+     */
     private int allVotes() {
-        var status = report.status();
-        return Math.max(status.quorum().expected(),
-                status.nodes().stream().mapToInt(ClusterStatus.Node::votes).sum() + status.quorum().deviceVotes());
+        var quorum = report.status().quorum();
+        var nodes = report.status().nodes();
+        return nodes.size() == 2 && quorum.expected() == 1 && quorum.deviceVotes() <= 0
+                ? nodes.stream().mapToInt(ClusterStatus.Node::votes).sum()
+                : Math.max(quorum.expected(), quorum.votes());
     }
 
     private List<String> verdict() {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.xml.ClusterFile;
@@ -92,17 +95,37 @@ class StatusScreenTest {
         assertThat(screen.json()).contains("\"path\" : \"fs:a/ip:b\"");
     }
 
+    @ParameterizedTest(name = "{5}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # nodes | present | expected | device | shown  | because
+          1 1   | 2       | 1        | -1     | 2 of 2 | a healthy pair has no quorum device, which cmand gives as -1
+          1 1   | 1       | 1        | -1     | 1 of 2 | the survivor of a pair lacks the vote of its peer
+          1 1   | 3       | 3        | 1      | 3 of 3 | an arbiter has a vote
+          2 1   | 3       | 3        | 1      | 3 of 3 | the survivor holds the vote of its fenced peer
+          1 1 1 | 2       | 3        | -1     | 2 of 3 | one of three nodes is absent
+          1 1 1 | 2       | 1        | -1     | 2 of 2 | an override expects fewer votes than are present
+        """)
+    void countsEachVoteOnce(String votes, int present, int expected, int device, String shown, String because) {
+        var nodes = Stream.of(votes.split(" ")).map(one -> new ClusterStatus.Node("n1", 1, Integer.parseInt(one),
+                "member", true, false, 7, 0, 0, List.of())).toList();
+        var status = new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, present, 1, expected, device),
+                nodes, true, false, List.of(), List.of(), Evidence.NONE);
+
+        assertThat(new StatusScreen(new HealthReport(status, new Health(List.of()), 0), false, false).text())
+                .as(because).contains("with " + shown + " votes");
+    }
+
     @Test
-    void countsBothVotesOfAPairAndShowsAcceptances() {
+    void showsAcceptancesWhoseWarningsHaveEnded() {
         var accepted = ClusterFile.parse(("<accepted_warning kind='no-failover' names='db n1' reason='soon'"
                 + " until='2030-01-01T00:00:00Z'/>").getBytes(StandardCharsets.UTF_8)).root()
                 .flatMap(AcceptedWarning::of).orElseThrow();
-        var pair = new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, 2, 1, 1, 0),
+        var pair = new ClusterStatus("shop", "n1", 7, new ClusterStatus.Quorum(1, true, 2, 1, 1, -1),
                 List.of(NODE, NODE), true, false, List.of(), List.of(),
                 new Evidence(List.of(), Map.of(), List.of(), List.of(), List.of(accepted), 0, List.of(), List.of()));
 
         assertThat(new StatusScreen(new HealthReport(pair, new Health(List.of()), 0), false, false).text())
-                .contains("with 2 of 2 votes", "accepted: no-failover db n1 until 2030-01-01T00:00:00Z: soon");
+                .contains("accepted: no-failover db n1 until 2030-01-01T00:00:00Z: soon");
     }
 
     @Test
