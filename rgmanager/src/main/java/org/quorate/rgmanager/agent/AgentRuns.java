@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
@@ -86,9 +88,10 @@ public final class AgentRuns implements AutoCloseable {
     private AgentEnded resultOf(ServiceName service, RunAgent run) {
         String what = service.text() + ": " + run.type() + ":" + run.name() + " " + run.operation();
         var tail = new OutputTail();
+        var identity = new AtomicReference<>(Identity.UNKNOWN);
         Consumer<String> log = line -> {
             LOG.atLevel(run.isProbe() ? Level.DEBUG : Level.INFO).log("{}: {}", what, line);
-            tail.add(line);
+            Identity.ofLine(line).filter(_ -> run.isProbe()).ifPresentOrElse(identity::set, () -> tail.add(line));
         };
         var cause = Cause.EXITED;
         int code = ResourceAgentProcess.FAILED;
@@ -115,7 +118,7 @@ public final class AgentRuns implements AutoCloseable {
             LOG.info("{} is cancelled: killed", what);
             cause = Cause.CANCELLED;
         }
-        return new AgentEnded(service, run.node(), code, tail.text(), cause);
+        return new AgentEnded(service, run.node(), code, tail.text(), cause, identity.get());
     }
 
     /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */

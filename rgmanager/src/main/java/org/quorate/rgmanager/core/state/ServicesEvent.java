@@ -14,6 +14,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.wire.internal.Keepers;
 
@@ -79,7 +80,7 @@ public sealed interface ServicesEvent {
      * @param exitCode 1 unless the agent exited by itself
      * @param output   its last lines
      */
-    record AgentEnded(ServiceName service, String node, int exitCode, String output, Cause cause)
+    record AgentEnded(ServiceName service, String node, int exitCode, String output, Cause cause, Identity identity)
             implements ServicesEvent {
         /** Why a call ended. */
         public enum Cause {
@@ -89,6 +90,11 @@ public sealed interface ServicesEvent {
             TIMED_OUT,
             /** {@link ServicesEffect.EndTheAgent} ended it, so it says nothing about the resource. */
             CANCELLED
+        }
+
+        /** The end of a call that has told no identity. Only probes tell one. */
+        public AgentEnded(ServiceName service, String node, int exitCode, String output, Cause cause) {
+            this(service, node, exitCode, output, cause, Identity.UNKNOWN);
         }
 
         /** The agent exited and printed nothing. */
