@@ -188,6 +188,7 @@ status() {
 }
 
 probe() {
+    . "$here/identity-shellfuncs"
     probe_device
 }
 

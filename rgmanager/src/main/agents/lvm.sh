@@ -4,7 +4,8 @@
 # The node that has it puts its own name on it as a tag, and activates only what has that tag. The start also makes sure
 # that no node activates it by itself at boot. That the other node is really gone is the care of rgmanager: its locks,
 # and fencing.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -132,6 +133,18 @@ import_advice() {
         grep -qx '...-..' && printf %s " (LVM's devices file lacks a disk; run vgimportdevices $group)"
 }
 
+# system_id: prints the group's system ID, if it has one. LVM hides such a group from all machines but one.
+system_id() {
+    lvm vgs --noheadings -o vg_systemid --foreign "$group" 2> /dev/null < /dev/null | tr -d ' '
+}
+
+# system_id_advice: prints a remedy if the system ID hides the group.
+system_id_advice() {
+    holder=$(system_id)
+    [ -n "$holder" ] && [ -z "$(kind=vg what=$group && ask vg_name)" ] &&
+        printf %s " (the system ID $holder reserves it for that machine; run vgchange --systemid '' $group there)"
+}
+
 # own: our tag instead of all others. Those are names of nodes that had it before us.
 own() {
     for tag in $(tags); do
@@ -240,7 +253,7 @@ check_needs() {
     found=$(lvm "${kind}s" --noheadings -o "${kind}_name" "$what" 2> /dev/null < /dev/null)
     [ $? -lt 124 ] || cannot_tell
     if [ -z "$found" ]; then
-        lacks "$thing$(import_advice)"
+        lacks "$thing$(system_id_advice || import_advice)"
     elif is_partial; then
         lacks "complete volume group $group$(import_advice)"
     elif [ -z "$(autoactivation)" ] && ! is_excluded; then
@@ -251,7 +264,7 @@ check_needs() {
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! ask "${kind}_name" | grep -q .; then
-        ocf_log err "$what not found on this node$(import_advice)"
+        ocf_log err "$what not found on this node$(system_id_advice || import_advice)"
         return "$OCF_ERR_GENERIC"
     fi
     if is_partial; then
@@ -346,25 +359,50 @@ limit_lvm() {
     }
 }
 
+# identify: prints the group's UUID, with which the kernel's UUID of each volume begins. Before it come some of the
+# disks: a group that was created again on them is still the resource.
+identify() (
+    . "$here/identity-shellfuncs"
+    for disk in $(briefly lvm vgs --noheadings -o pv_name "$group" | head -n 3); do
+        mark_device "$disk"
+    done
+    uuid=$(printf '%s\n' "$devices" | sed -n '1s/^LVM-\(.\{32\}\).\{32\}.*/\1/p')
+    [ -n "$uuid" ] || uuid=$(briefly lvm vgs --noheadings -o vg_uuid "$group" | tr -d ' -')
+    mark "vg=$uuid"
+    tell_identity
+)
+
+# unused: ends a probe that has found no use of it.
+unused() {
+    ! wants_identity || identify
+    exit "$OCF_NOT_RUNNING"
+}
+
+# used STATUS TEXT
+used() {
+    identify
+    seen "$@"
+}
+
 probe() {
     limit_lvm
     devices=$(record=/dev/null && mapped)
     # Where sysfs shows the device mapper, the usual answer needs no disk.
-    [ -n "$devices" ] || [ ! -e /sys/class/misc/device-mapper ] || return "$OCF_NOT_RUNNING"
+    [ -n "$devices" ] || [ ! -e /sys/class/misc/device-mapper ] || unused
     if ! count_volumes || [ "$active" -eq 0 ]; then
-        [ -n "$devices" ] || return "$OCF_NOT_RUNNING"
-        seen "$PROBE_MISPLACED" "the kernel has volumes of $what, which LVM does not show as active"
+        [ -n "$devices" ] || unused
+        used "$PROBE_MISPLACED" "the kernel has volumes of $what, which LVM does not show as active"
     fi
     if is_tagged; then
-        [ "$inactive" -eq 0 ] || seen "$PROBE_MISPLACED" "some volumes of $what are active"
-        seen "$OCF_SUCCESS" "$what is active"
+        [ "$inactive" -eq 0 ] || used "$PROBE_MISPLACED" "some volumes of $what are active"
+        used "$OCF_SUCCESS" "$what is active"
     fi
-    # The sixth letter of the attributes.
-    ! printf '%s\n' "$states" | grep -q ' [^ ]\{5\}o[^ ]* *$' ||
-        seen "$PROBE_MISPLACED" "$what is active and open, but not tagged for this node"
+    # The sixth letter of the attributes. A thin or VDO pool (t, d) is open as soon as one of its volumes is active.
+    ! printf '%s\n' "$states" | grep -q ' [^ td][^ ]\{4\}o[^ ]* *$' ||
+        used "$PROBE_MISPLACED" "$what is active and open, but not tagged for this node"
     # Until its first start, every node may activate it at boot. While nothing has it open, that is no use of it.
-    [ "$(autoactivation)" != 1 ] || return "$OCF_NOT_RUNNING"
-    seen "$PROBE_MISPLACED" "$what is active, but not tagged for this node"
+    [ "$(autoactivation)" != 1 ] || unused
+    used "$PROBE_MISPLACED" "$what is active, but not tagged for this node"
 }
 
 name_record "lvm:${OCF_RESKEY_vg_name:-}/${OCF_RESKEY_lv_name:-}"

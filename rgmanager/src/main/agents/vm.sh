@@ -382,9 +382,11 @@ status() {
 }
 
 probe() {
-    answer=$OCF_NOT_RUNNING
+    . "$here/identity-shellfuncs"
+    answer=$OCF_NOT_RUNNING id=''
     if command -v virsh > /dev/null; then
         if ask_state; then
+            is_off || identify_vm "$(description)"
             case $state in running | idle | paused) seen "$OCF_SUCCESS" "the VM $vm is $state" ;; esac
             is_off || seen "$PROBE_MISPLACED" "the VM $vm is $state"
         else
@@ -392,7 +394,11 @@ probe() {
             [ $? -eq "$OCF_ERR_INSTALLED" ] || answer=$OCF_ERR_GENERIC
         fi
     fi
-    ! find_process || seen "$PROBE_MISPLACED" "the VM $vm runs as process $pid, but libvirt does not show it"
+    if find_process; then
+        identify_process
+        seen "$PROBE_MISPLACED" "the VM $vm runs as process $pid, but libvirt does not show it"
+    fi
+    [ -z "$id" ] || [ "$answer" -ne "$OCF_NOT_RUNNING" ] || ! wants_identity || identify_vm "$(description)"
     return "$answer"
 }
 

@@ -39,7 +39,7 @@ class AgentFilesTest {
         assertThat(shellFilesThat(Files::isExecutable)).filteredOn(name -> !name.endsWith(".sh"))
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("address-shellfuncs",
-                "disk-shellfuncs", "event-shellfuncs", "follow-service", "libvirt-shellfuncs",
+                "disk-shellfuncs", "event-shellfuncs", "follow-service", "identity-shellfuncs", "libvirt-shellfuncs",
                 "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
                 "postgres-shellfuncs", "server-shellfuncs", "quorate-functions");
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
+import org.quorate.rgmanager.core.part.Identity.Match;
 
 /**
  * The volume agent over a stand-in for lvm with the group vg, its volumes a and b, and their tags as files. The
@@ -36,6 +37,7 @@ class LvmAgentTest {
                 vgs:vg_attr) echo "  $(cat attributes) " ;;
                 lvs:lv_active,lv_attr)
                     for v in $volumes; do [ -e active.$v ] && echo "  active  -wi-a-----" || echo "  -wi-------"; done
+                    [ ! -e pool ] || echo "  active  twi-aotz--"
                     [ ! -e snapshot ] || echo "          Vwi---tz-k" ;;
                 *change:*)
                     echo "$*" >> calls
@@ -96,6 +98,7 @@ class LvmAgentTest {
           touch old                               | 160
           sed -i s/-wi-a-/-wi-ao/ ../usr/sbin/lvm | 160
           touch broken                            | 160
+          touch pool                              | 7
           echo node1 > tags.vg                    | 0
           echo node1 > tags.vg; rm active.b       | 160
         """)
@@ -103,9 +106,51 @@ class LvmAgentTest {
         node.sh("cd " + folder + "/lvm; QUORATE_ROOT=.. ../usr/sbin/lvm vgchange -a y vg; rm calls; " + state);
         var probe = lvm("probe", "");
         assertThat(probe.status()).isEqualTo(status);
-        assertThat(probe.output()).hasLineCount(status == 7 ? 0 : 1);
+        assertThat(probe.finding()).hasLineCount(status == 7 ? 0 : 1);
         assertThat(folder.resolve("lvm/calls")).doesNotExist();
         assertThat(folder.resolve("run")).doesNotExist();
+    }
+
+    @Test
+    void takesTheIdentityFromTheKernelIfLvmFails() {
+        lvm("start", "");
+        node.sh("touch " + folder + "/lvm/broken; echo LVM-" + "g".repeat(32) + "v".repeat(32)
+                + " > /sys/block/dm-a/dm/uuid");
+        assertThat(lvm("probe", "").identity().text()).isEqualTo("vg=" + "g".repeat(32));
+    }
+
+    @Test
+    void identifiesARealGroupByItsDiskAndItsUuid() throws IOException {
+        node.needs("lvm");
+        try (var disk = node.loopDevice()) {
+            var lvm = realLvm(disk, "");
+            var create = lvm + "vgcreate -y -s 64k --metadatasize 128k vg " + disk.name();
+            node.sh(create);
+            assertThat(lvm("probe", "")).as("a regular probe").isEqualTo(new Outcome(7, ""));
+            var first = node.agent("lvm", "probe", Map.of("vg_name", "vg"), "QUORATE_IDENTIFY", "1").identity();
+            assertThat(first.text()).endsWith(" vg=" + node.sh(lvm + "vgs --noheadings -o vg_uuid vg 2> /dev/null")
+                    .strip().replace("-", ""));
+            node.sh(lvm + "vgremove vg; " + create);
+            var second = node.agent("lvm", "probe", Map.of("vg_name", "vg"), "QUORATE_IDENTIFY", "1").identity();
+            assertThat(second).isNotEqualTo(first);
+            assertThat(second.compare(first)).isEqualTo(Match.SAME);
+        }
+    }
+
+    @Test
+    void namesTheSystemIdThatHidesTheGroup() throws IOException {
+        node.needs("lvm");
+        try (var disk = node.loopDevice()) {
+            var lvm = realLvm(disk, "system_id_source = \"uname\"");
+            node.sh(lvm + "vgcreate -y -s 64k --metadatasize 128k vg " + disk.name());
+            assertThat(lvm("ready", "a").output()).isEqualTo("lacks logical volume a in vg\n");
+            node.sh(lvm + "vgchange -y --systemid node2 vg");
+            for (var action : new String[] {"ready", "start"}) {
+                assertThat(lvm(action, "").output()).contains("system ID node2", "vgchange --systemid '' vg");
+            }
+            node.sh(lvm + "vgchange -y --config 'local/extra_system_ids=[\"node2\"]' --systemid '' vg");
+            assertThat(lvm("ready", "")).isEqualTo(new Outcome(0, ""));
+        }
     }
 
     @Test
@@ -263,14 +308,8 @@ class LvmAgentTest {
     void turnsAutoactivationOffInRealMetadata(String volume, String kind) throws IOException {
         node.needs("lvm");
         try (var disk = node.loopDevice()) {
-            Files.writeString(folder.resolve("lvm/lvm.conf"), """
-                    devices { global_filter = ["a|^%s$|", "r|.*|"] use_devicesfile = 0 hints = "none" }
-                    global { activation = 0 locking_dir = "%s/lock" }
-                    backup { backup = 0 archive = 0 }
-                    """.formatted(disk.name(), folder));
-            node.program("lvm", "LVM_SYSTEM_DIR=" + folder + "/lvm exec /sbin/lvm \"$@\"\n");
-            var lvm = folder + "/usr/sbin/lvm ";
-            node.sh("mount -t tmpfs run /run; " + lvm + "vgcreate -y -s 64k --metadatasize 128k vg " + disk.name()
+            var lvm = realLvm(disk, "");
+            node.sh(lvm + "vgcreate -y -s 64k --metadatasize 128k vg " + disk.name()
                     + "; " + lvm + "lvcreate -an -Zn -l1 -n a vg");
             var flag = lvm + kind + "s --noheadings --binary -o " + kind + "_autoactivation vg 2> /dev/null";
             assertThat(node.sh(flag).strip()).isEqualTo("1");
@@ -302,6 +341,18 @@ class LvmAgentTest {
             assertThat(lvm("ready", "")).isEqualTo(new Outcome(0, ""));
             assertThat(lvm("ready", "a")).isEqualTo(new Outcome(5, "lacks logical volume a in vg\n"));
         }
+    }
+
+    /** Replaces the stand-in by the real lvm, which sees only this disk. Returns the command. */
+    private String realLvm(LoopDevice disk, String globalSetting) throws IOException {
+        Files.writeString(folder.resolve("lvm/lvm.conf"), """
+                devices { global_filter = ["a|^%s$|", "r|.*|"] use_devicesfile = 0 hints = "none" }
+                global { activation = 0 locking_dir = "%s/lock" %s }
+                backup { backup = 0 archive = 0 }
+                """.formatted(disk.name(), folder, globalSetting));
+        node.program("lvm", "LVM_SYSTEM_DIR=" + folder + "/lvm exec /sbin/lvm \"$@\"\n");
+        node.sh("mount -t tmpfs run /run");
+        return folder + "/usr/sbin/lvm ";
     }
 
     private Outcome lvm(String action, String volume) {

@@ -86,7 +86,8 @@ class ProbeTest {
     private void check(Installed node, String type, Map<String, String> attributes, int status, String seen) {
         var probe = node.agent(type, "probe", attributes);
         assertThat(probe.status()).as(probe.output()).isEqualTo(status);
-        assertThat(probe.output()).contains(seen).hasLineCount(status == 7 ? 0 : 1);
+        assertThat(probe.finding()).contains(seen).hasLineCount(status == 7 ? 0 : 1);
+        assertThat(probe.identity().isKnown()).isEqualTo(type.equals("fs") && status != 7);
         assertThat(folder.resolve("run")).doesNotExist();
         if (status == 0) {
             for (String action : new String[] {"status", "start", "stop"}) {

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.rgmanager.core.part.Identity;
 
 /** The programs under test, and how a test runs one: with the variables given and no others. */
 final class Program {
@@ -30,6 +32,16 @@ final class Program {
 
     /** How a program ended, and everything that it wrote. */
     record Outcome(int status, String output) {
+        /** The identity that a probe has printed. */
+        Identity identity() {
+            return output.lines().flatMap(line -> Identity.ofLine(line).stream()).findFirst().orElse(Identity.UNKNOWN);
+        }
+
+        /** The other lines of a probe. */
+        String finding() {
+            return output.lines().filter(line -> Identity.ofLine(line).isEmpty()).map(line -> line + "\n")
+                    .collect(Collectors.joining());
+        }
     }
 
     private Program() {

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
+import org.quorate.rgmanager.core.part.Identity.Match;
 
 /**
  * The VM agent over a stand-in for virsh: the state of a VM is a file, of one on the target another, and each
@@ -28,11 +30,12 @@ class VmAgentTest {
             case $2 in *node2*) cd there || exit 1 ;; esac
             shift 2
             [ "$1" != -q ] || shift
-            case $1 in list | domstate) ;; *) echo "$*" >> calls ;; esac
+            case $1 in list | domstate | dumpxml) ;; *) echo "$*" >> calls ;; esac
             if [ -e refuse.$1 ]; then cat refuse.$1 >&2; exit 1; fi
             case "$*" in
                 'list --all --autostart --uuid') [ ! -e autostart ] || echo 7-7 ;;
                 list*) echo '5-5 test 2'; [ ! -e state ] || echo '7-7 test'; echo ;;
+                dumpxml*) cat definition ;;
                 'domstate 7-7') cat state; echo ;;
                 start* | create* | restore*) echo running > state ;;
                 shutdown*) [ -e deaf ] || echo 'shut off' > state ;;
@@ -79,9 +82,51 @@ class VmAgentTest {
         if (error != null) {
             Files.writeString(folder.resolve("virt/refuse.list"), error);
         }
-        assertThat(vm("probe")).isEqualTo(
-                new Outcome(status, status == 7 || status == 1 ? "" : "the VM test is " + state + "\n"));
+        assertThat(vm("probe")).isEqualTo(new Outcome(status,
+                status == 7 || status == 1 ? "" : "identity: run~7-7 uuid=7-7\nthe VM test is " + state + "\n"));
         assertThat(folder.resolve("virt/calls")).doesNotExist();
+    }
+
+    @ParameterizedTest(name = "{0} and {1}: {2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        # one VM's device                      | that of a VM with another UUID, if it differs | match
+          <mac address='52:54:00:00:00:01'/>   |                                     | SAME
+          <mac address='52:54:00:00:00:01'/>   | <mac address='52:54:00:00:00:02'/>  | OTHER
+          <source file='@/a' index='1'/>       | <source file='@/link'/>             | SAME
+          <source file='@/a'/>                 | <source file='@/b'/>                | OTHER
+          <source file='@/a'/>;<readonly/>     |                                     | OTHER
+          <source file='@/a'/>;<source file='@/b'/> | <source file='@/b'/>           | OTHER
+          <source dev='@/inactive volume'/>    |                                     | SAME
+          <source protocol='rbd' name='p/web'> |                                     | SAME
+        """)
+    void identifiesAVmByItsDevicesBeforeItsUuid(String one, String other, Match match) throws IOException {
+        node.sh("cd " + folder + "; touch a b; ln -s a link");
+        define(one);
+        var first = node.agent("vm", "probe", Map.of(), "QUORATE_IDENTIFY", "1").identity();
+        node.program("virsh", VIRSH.replace("7-7", "8-8"));
+        define(other == null ? one : other);
+        state("running");
+        assertThat(first.compare(vm("probe").identity())).isEqualTo(match);
+    }
+
+    @Test
+    void aUuidThatEachStartDrawsProvesNoDifference() throws IOException {
+        var file = Files.writeString(folder.resolve("test.xml"), "<domain><name>test</name></domain>");
+        state("running");
+        assertThat(vm("probe", "xmlfile", file.toString()).identity().text()).isEqualTo("run~7-7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 160, mac~52:54:00:00:00:01 run~7-7", "65534, 7, ''"})
+    void believesOnlyAProcessOfLibvirtsUser(int user, int status, String identity) {
+        assumeTrue(Namespace.isRoot(), "needs root");
+        node.sh("cd " + folder + "; cp /bin/sh qemu-x; mkfifo -m 666 up; setpriv --reuid " + user
+                + " ./qemu-x -c ': > up; sleep 99; :' guest=test -uuid 7-7 e1000,mac=52:54:00:00:00:01 >&- 2>&- &"
+                + " cat up");
+        var probe = vm("probe");
+        assertThat(probe.status()).isEqualTo(status);
+        assertThat(probe.identity().text()).isEqualTo(identity);
+        assertThat(vm("stop").status()).isEqualTo(status == 7 ? 0 : 1);
     }
 
     @Test
@@ -226,6 +271,11 @@ class VmAgentTest {
     private Outcome migrate(String attribute, String value) {
         return Program.run(List.of(Program.agent("vm"), "migrate", "node2"), Map.of("QUORATE_ROOT",
                 folder.toString(), "OCF_RESKEY_name", "test", "OCF_RESKEY_" + attribute, value));
+    }
+
+    private void define(String device) throws IOException {
+        Files.writeString(folder.resolve("virt/definition"),
+                "<disk type='file'>\n" + device.replace("@", folder.toString()).replace(';', '\n') + "\n</disk>\n");
     }
 
     private void state(String state) throws IOException {
