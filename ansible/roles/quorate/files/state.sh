@@ -11,8 +11,10 @@ else
     packages=$(rpm -qa --queryformat '%{NAME} %{VERSION}-%{RELEASE} %{INSTALLTIME}\n' 'quorate*')
 fi
 
+# Another user may have got the pid of a dead daemon.
 runs() {
-    pid=$(cat "/run/cluster/$1.pid" 2>/dev/null) && grep -qs org.quorate "/proc/$pid/cmdline"
+    pid=$(cat "/run/cluster/$1.pid" 2>/dev/null) && grep -qs '^Uid:.0[^0-9]' "/proc/$pid/status" &&
+        grep -qs org.quorate "/proc/$pid/cmdline"
 }
 
 # An installation restarts nothing, so daemons that are older than the package run the version before it.

@@ -16,10 +16,12 @@ reload_units() {
     [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
 }
 
-# running DAEMON...: whether any of them runs.
+# running DAEMON...: whether any of them runs. Another user may have got the pid of a dead one.
 running() {
     for daemon; do
         pid=$(cat "/run/cluster/$daemon.pid" 2>/dev/null) || continue
+        uid=$(sed -n 's/^Uid:.\([0-9]*\).*/\1/p' "/proc/$pid/status" 2>/dev/null) || continue
+        [ "$uid" = 0 ] || [ "$daemon:$uid" = "luci:$(id -u luci 2>/dev/null)" ] || continue
         if grep -qs org.quorate "/proc/$pid/cmdline"; then return 0; fi
     done
     return 1

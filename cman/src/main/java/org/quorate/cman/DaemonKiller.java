@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.system.Paths;
+import org.quorate.system.ProcessOwner;
 import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,11 +19,11 @@ record DaemonKiller(Paths paths) {
         Thread.ofVirtual().name("kill-" + daemon.program()).start(() -> {
             var file = paths.pidFile(daemon.program());
             try {
-                var process = ProcessHandle.of(Long.parseLong(Files.readString(file).strip()));
+                var process = ProcessOwner.namedIn(file).flatMap(ProcessHandle::of);
                 if (process.isEmpty() || !hasOpen(process.get(), file) || !process.get().destroyForcibly()) {
                     LOG.error("cannot restart {}: {} does not name its process", daemon.program(), file);
                 }
-            } catch (IOException | UncheckedIOException | NumberFormatException failed) {
+            } catch (IOException | UncheckedIOException failed) {
                 LOG.error("cannot restart {}: {}", daemon.program(), failed.toString());
             }
         });

@@ -1,7 +1,5 @@
 package org.quorate.agents;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +15,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.system.Paths;
+import org.quorate.system.ProcessOwner;
 
 /** All findings about a cluster.conf on this node. The commands and the log of ccsd show them. */
 public final class FileFindings {
@@ -52,11 +51,7 @@ public final class FileFindings {
     }
 
     private static boolean isQdiskdRunning(Paths paths) {
-        try {
-            return ProcessHandle.of(Long.parseLong(Files.readString(paths.pidFile("qdiskd")).strip())).isPresent();
-        } catch (IOException | NumberFormatException none) {
-            return false;
-        }
+        return ProcessOwner.namedIn(paths.pidFile("qdiskd")).isPresent();
     }
 
     /** Advice about the file as a whole: no fencing, and settings without effect. */

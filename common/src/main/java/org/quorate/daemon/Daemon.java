@@ -113,7 +113,7 @@ public final class Daemon {
 
     private static void run(Context context, Starter starter, UnaryOperator<StartFailure> reworded) {
         try {
-            var pidFile = PidFile.claim(context.paths().pidFile(context.name()), context.name());
+            var pidFile = PidFile.claim(context.paths(), context.name());
             var daemon = new CompletableFuture<Closeable>();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(context, daemon, pidFile), "end"));
             // Java would end, and with cmand the whole node; what reads its configuration again says so itself.

@@ -22,8 +22,8 @@ public record WaitNote(Paths paths) {
     /** The line; empty if no daemon waits. */
     public Optional<String> read() {
         try {
-            var lines = Files.readAllLines(file());
-            return lines.stream().skip(1).findFirst().filter(_ -> Files.exists(Path.of("/proc", lines.getFirst())));
+            return Files.readAllLines(file()).stream().skip(1).findFirst()
+                    .filter(_ -> ProcessOwner.namedIn(file()).isPresent());
         } catch (IOException none) {
             return Optional.empty();
         }

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -112,6 +116,48 @@ class DaemonTest {
             assertThat(again).hasContent("ready\n");
         } finally {
             second.destroyForcibly();
+        }
+    }
+
+    /** Releases up to 0.5.0 take a write lock on the pid file. Any other user can take a read lock. */
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({"true, ready, a reader stops nobody",
+        "false, error 3 idled is already running as process 4711, an older daemon still runs"})
+    void onlyAWriteLockOnThePidFileKeepsItOut(boolean shared, String answer, String because) throws Exception {
+        var file = Files.writeString(Files.createDirectories(root.resolve("run/cluster")).resolve("idled.pid"), "4711");
+        var ready = Files.createFile(root.resolve("ready"));
+        try (var other = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                var _ = other.lock(0, Long.MAX_VALUE, shared)) {
+            var daemon = launch(ready, "-f");
+            try {
+                awaitLine(ready, daemon);
+                assertThat(ready).as(because).content().startsWith(answer);
+                assertThat(file).content().isEqualTo(shared ? daemon.pid() + "\n" : "4711");
+            } finally {
+                daemon.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    @Test
+    void keepsAnOlderDaemonOutAndANewOneEvenWithoutItsPidFile() throws Exception {
+        var ready = Files.createFile(root.resolve("ready"));
+        var daemon = launch(ready, "-f");
+        try {
+            awaitLine(ready, daemon);
+            var file = root.resolve("run/cluster/idled.pid");
+            try (var older = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                assertThat(older.tryLock()).isNull();
+            }
+            assertThat(Files.getPosixFilePermissions(file)).contains(PosixFilePermission.OTHERS_READ);
+            assertThat(Files.getPosixFilePermissions(root.resolve("run/quorate-locks")))
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+
+            Files.delete(file);
+            assertThat(launch(Files.createFile(root.resolve("second")), "-f").waitFor())
+                    .isEqualTo(ExitStatus.ALREADY_RUNNING.number());
+        } finally {
+            daemon.destroyForcibly();
         }
     }
 

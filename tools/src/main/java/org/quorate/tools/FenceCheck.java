@@ -2,7 +2,6 @@ package org.quorate.tools;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
 import org.quorate.system.LogAccess;
 import org.quorate.system.Paths;
+import org.quorate.system.PrivateLock;
 import org.quorate.system.SystemLog;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.fence.CheckReport;
@@ -64,13 +64,11 @@ public final class FenceCheck {
 
     /** Two checks at a time would take each other's logins for broken devices. */
     private int alone(CommandLine line) throws IOException, InterruptedException {
-        Files.createDirectories(paths.runFolder());
-        try (var channel = FileChannel.open(paths.runFolder().resolve("fence_check.lock"),
-                StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                var lock = channel.tryLock()) {
-            if (lock == null) {
-                return fail(RUNS_ALREADY, "another fence_check is running");
-            }
+        var lock = PrivateLock.tryTake(paths, "fence_check");
+        if (lock.isEmpty()) {
+            return fail(RUNS_ALREADY, "another fence_check is running");
+        }
+        try (var _ = lock.get()) {
             return check(line);
         }
     }

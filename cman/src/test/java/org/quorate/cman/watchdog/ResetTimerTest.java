@@ -33,8 +33,8 @@ class ResetTimerTest {
         paths = new Paths(root);
         Files.createDirectories(paths.runFolder());
         Files.createDirectories(paths.logFolder());
-        var lib = Files.createDirectories(paths.at("usr/lib/quorate"));
-        for (var name : List.of("reset-timer", "reboot.sh")) {
+        var lib = Files.createDirectories(paths.at("usr/lib/quorate/launcher")).getParent();
+        for (var name : List.of("reset-timer", "reboot.sh", "launcher/lock.sh")) {
             Files.copy(SCRIPTS.resolve(name), lib.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
@@ -78,6 +78,17 @@ class ResetTimerTest {
         awaitSleeping();
         Files.delete(paths.runFolder().resolve("cmand.deadline"));
         await().until(this::hasReset);
+    }
+
+    @Test
+    void resetsWhileAReaderHoldsALockOnItsFile() throws IOException {
+        var file = Files.createFile(paths.runFolder().resolve("cmand.deadline"));
+        var reader = new ProcessBuilder("flock", file.toString(), "sh", "-c", "echo; read _").start();
+        try (var _ = reader.getOutputStream()) {
+            assertThat(reader.getInputStream().read()).isEqualTo('\n');
+            timer = ResetTimer.start(paths, SHORT);
+            await().until(this::hasReset);
+        }
     }
 
     @Test

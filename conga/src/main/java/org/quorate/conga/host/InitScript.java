@@ -3,9 +3,8 @@ package org.quorate.conga.host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import org.quorate.conga.security.FileTail;
 import org.quorate.system.Paths;
+import org.quorate.system.ProcessOwner;
 
 /** The state of one of the suite's init scripts, or of the units that replace it. An unknown time is 0. */
 public record InitScript(String name, boolean running, boolean atBoot, long sinceMs) {
@@ -14,8 +13,7 @@ public record InitScript(String name, boolean running, boolean atBoot, long sinc
             return new InitScript(name, true, startsAtBoot(paths, "ricci.service", name), 0);
         }
         var pidFile = paths.pidFile(name.equals("cman") ? "cmand" : name);
-        boolean running = FileTail.lines(pidFile, 32).stream()
-                .anyMatch(pid -> pid.matches("\\d+") && Files.exists(Path.of("/proc", pid)));
+        boolean running = ProcessOwner.namedIn(pidFile).isPresent();
         return new InitScript(name, running, startsAtBoot(paths, "quorate.target", name),
                 running ? pidFile.toFile().lastModified() : 0);
     }

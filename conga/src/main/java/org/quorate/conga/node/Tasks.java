@@ -21,6 +21,7 @@ import org.quorate.conga.http.Json;
 import org.quorate.conga.security.FileTail;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
+import org.quorate.system.ProcessOwner;
 import org.quorate.time.Clock;
 import org.slf4j.LoggerFactory;
 
@@ -194,7 +195,7 @@ public final class Tasks {
     /** Whether the process of an earlier ricci still runs. Its pid alone may belong to another one by now. */
     private boolean survives(Stored stored) {
         try {
-            return Files.readString(Path.of("/proc/" + stored.pid() + "/cmdline"))
+            return ProcessOwner.isOurs(stored.pid()) && Files.readString(Path.of("/proc/" + stored.pid() + "/cmdline"))
                     .contains(file(stored.task().id(), "exit").toString());
         } catch (IOException gone) {
             return false;

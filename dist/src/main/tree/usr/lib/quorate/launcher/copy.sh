@@ -13,7 +13,7 @@ use_copy() {
         [ "$1" = make ] && [ -w "$lib" ] && [ -r "$lib/contents" ] || return 1
         tries=0
         # The files of a tree that is being replaced match "contents" again soon. Those changed by hand never will.
-        until version=$(make_copy 2>/dev/null); do
+        until version=$(make_copy 6>&2 2>/dev/null); do
             if [ $tries = 10 ] || [ -z "$(find "$lib" -cmin -1 -print -quit)" ]; then
                 timeout 1 logger -t "$name" "cannot copy $lib to $copies; check for free space, run $lib/renew-caches," \
                     "and stop this node's daemons before you upgrade"
@@ -40,7 +40,7 @@ copy_is_checked() {
 # Checks this version's copy, replaces it if it is missing or damaged, and prints the version.
 make_copy() {
     umask 022
-    mkdir -p "$copies" && exec 5< "$copies" && flock -w 20 5 && read -r version < "$lib/contents" || exit
+    mkdir -p "$copies" && take_lock programs 20 report_other_copy && read -r version < "$lib/contents" || exit
     case $version in '' | *[!0-9a-z]*) exit 1 ;; esac
     copy=$copies/$version
     if ! is_intact "$copy"; then
@@ -57,6 +57,11 @@ make_copy() {
     fi
     echo "$boot" > "$copy/checked"
     echo "$version"
+}
+
+# File descriptor 6 is the standard error of make_copy's caller.
+report_other_copy() {
+    echo "waiting for another daemon to copy the programs to $copies" >&6
 }
 
 # is_intact COPY

@@ -25,6 +25,7 @@ import org.quorate.postgres.host.Proc;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
 import org.quorate.postgres.host.TextFiles;
+import org.quorate.system.ProcessOwner;
 import org.quorate.time.Clock;
 
 /** Observes and operates the server of the data directory. */
@@ -192,6 +193,7 @@ public final class LocalServer {
             }
             // The pid file or the whole directory may have been removed under the server.
             var lost = Proc.named(TextFiles.read(resource.work().resolve("served"))).stream()
+                    .filter(process -> ProcessOwner.isOurs(process.pid()))
                     .filter(process -> process.title().contains("config_file=" + config.entry()))
                     .flatMap(process -> Stream.concat(Stream.of(process), process.children().stream()));
             orphans = Stream.concat(lost, Proc.all().filter(process -> process.serves(resource.data()))).toList();

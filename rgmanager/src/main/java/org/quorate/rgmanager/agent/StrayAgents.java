@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.system.ProcessOwner;
 import org.quorate.system.ProcessSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ final class StrayAgents {
     /** Kills them with all that they started. One that hangs in the kernel holds up only its own resource. */
     void end() throws InterruptedException {
         // These were killed by an earlier rgmanager, whose memory of them is gone.
-        ProcessHandle.allProcesses().filter(one -> ProcessSession.awaitsKill(one.pid()))
+        ProcessHandle.allProcesses().filter(one -> ProcessSession.awaitsKill(one.pid()) && isOurs(one))
                 .forEach(one -> AgentMark.of(one).ifPresent(mark -> survivors.add(mark, List.of(one))));
         for (ProcessHandle agent : find()) {
             LOG.warn("killing an agent of the previous rgmanager: {} (process {})", commandOf(agent.pid()),
@@ -77,7 +78,13 @@ final class StrayAgents {
         }
         return ProcessHandle.allProcesses()
                 .filter(one -> one.parent().map(ProcessHandle::pid).filter(reapers::contains).isPresent())
-                .filter(one -> ProcessSession.isLedBy(one.pid()) && isAgent(commandOf(one.pid()))).toList();
+                .filter(one -> ProcessSession.isLedBy(one.pid()) && isOurs(one) && isAgent(commandOf(one.pid())))
+                .toList();
+    }
+
+    /** Any user can imitate the command line and the mark of an agent, and make that process hang. */
+    private static boolean isOurs(ProcessHandle process) {
+        return ProcessOwner.isOurs(process.pid());
     }
 
     private boolean isAgent(List<String> command) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.UserLocks;
 import org.quorate.systemtest.kit.Violations;
 
 /** The refusals, exit codes and mistakes of {@code quorate}, on three nodes. Administration has its ordinary use. */
@@ -259,6 +260,70 @@ class QuorateCommandTest extends OneCluster {
         exits(0, "quorate fence set switch password=PASSW0RD");
         lost.powerOn();
         cluster.awaitHealth();
+    }
+
+    @Test
+    void noUserHoldsUpRoot() {
+        Blade node = first();
+        // It looks like an agent that a crashed rgmanager has left.
+        long imitation = startAsNobody("/usr/share/cluster/script.sh");
+        cluster.nodes().forEach(UserLocks::hold);
+        try {
+            assertThat(exits(1, "flock -n /run/cluster true")).as("the user has the lock").isEmpty();
+            var crashed = NodeFiles.daemon(node, "rgmanager").orElseThrow();
+            // The supervisor waits, so that the user gets the lock on the pid file first.
+            exits(0, """
+                    pid=$(cat /run/cluster/rgmanager.pid) inode=$(stat -c %i /run/cluster/rgmanager.pid)
+                    read -r _ _ _ supervisor _ < /proc/$pid/stat
+                    kill -s STOP $supervisor; kill -s KILL $pid
+                    until grep -q "^[0-9]*: POSIX .* READ .*:$inode " /proc/locks; do sleep 0.1; done
+                    kill -s CONT $supervisor""");
+            cluster.await("another rgmanager",
+                    () -> !crashed.lives() && NodeFiles.daemon(node, "rgmanager").isPresent());
+            cluster.awaitHealth();
+            exits(0, "test -d /proc/" + imitation);
+            assertThat(Cluster.asNobody(node, "/etc/init.d/rgmanager status").out()).contains("is running");
+
+            exits(0, "quorate service set shop " + Layout.ADDRESS + " sleeptime=0");
+            assertThat(exits(0, "quorate node patch --node node1 --force -- 'echo ran >> /var/patched'"))
+                    .contains("All steps have passed").doesNotContain("earlier call");
+            assertThat(exits(0, "cat /var/patched")).hasLineCount(1);
+        } finally {
+            cluster.nodes().forEach(UserLocks::release);
+            node.run("sh", "-c", "kill -s KILL -- -" + imitation);
+        }
+    }
+
+    @Test
+    void noUserPassesForADaemonOrLeadsItsScriptAstray() {
+        long imitation = startAsNobody("/usr/sbin/qdiskd");
+        exits(0, "echo " + imitation + " > /run/cluster/qdiskd.pid");
+        String functions = "sh -c '. /etc/init.d/quorate-functions; %s' qdiskd";
+        assertThat(exits(1, functions.formatted("report qdiskd"))).contains("dead but pid file exists");
+        exits(0, "kill -s KILL -- -" + imitation + "; rm /run/cluster/qdiskd.pid");
+
+        exits(0, "mkdir -p /tmp/victims && echo kept > /tmp/victims/qdiskd");
+        Cluster.asNobody(first(), "ln -s /tmp/victims /tmp/subsys").text();
+        exits(0, "LOCK_FILE=/tmp/subsys/qdiskd " + functions.formatted("lock; unlock"));
+        assertThat(exits(0, "cat /tmp/victims/qdiskd")).isEqualTo("kept\n");
+    }
+
+    /** Returns the pid of a session's leader that has this word in its command line. */
+    private long startAsNobody(String word) {
+        return Long.parseLong(Cluster.asNobody(first(), """
+                { setsid sh -c 'echo $$; exec > /dev/null; sleep 600; :' %s < /dev/null 2> /dev/null & } | head -n 1
+                """.formatted(word)).text().strip());
+    }
+
+    @Test
+    @Tag("nightly")
+    void aPatchWaitsForTheCommandOfAnOlderReleaseAndSaysSo() {
+        assertThat(exits(0, """
+                setsid flock -o /run/cluster sh -c '
+                    until grep -qs "earlier call" /tmp/patch; do sleep 0.1; done
+                    sleep 2; echo old >> /var/order' < /dev/null > /dev/null 2>&1 &
+                timeout 120 quorate node patch --node node1 --force -- 'echo new >> /var/order' > /tmp/patch
+                cat /var/order""")).endsWith("old\nnew\n");
     }
 
     @Test

@@ -26,7 +26,7 @@ record NodeFacts(String node, Map<String, String> values) {
                     [ ! -e /etc/cluster/$file ] || echo "$file=$(base64 -w 0 /etc/cluster/$file)"
                 done
                 for pid in $(cat /run/cluster/ccsd.pid /run/cluster/cmand.pid 2>/dev/null); do
-                    [ ! -d /proc/$pid ] || echo running=yes
+                    ! grep -qs '^Uid:.0[^0-9]' /proc/$pid/status || echo running=yes
                 done
                 [ ! -e %s ] || echo watchdog=yes
                 echo "hypervisor=$(systemd-detect-virt --vm 2>/dev/null | grep -vx none)"

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.system.PrivateLock;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.tools.cli.Table;
@@ -14,15 +15,33 @@ record NodeScripts(String node) {
     private static final Duration SHORT = Duration.ofMinutes(1);
     private static final Duration PATCH_LIMIT = Duration.ofDays(1);
     private static final String PATCH_LOG = "/var/log/cluster/patch.log";
+    private static final int PATCH_RUNS = 75;
+    /**
+     * Opens the lock of a patch, without the node's own scripts, which may be of release 0.5.0. A walk of that release
+     * locks {@code /run/cluster}, as any user can, so its command is recognized by root's process instead.
+     */
+    private static final String OPEN_LOCK = """
+            mkdir -p -m 700 %1$s && exec 9>> %1$s/patch || exit
+            older_patch_runs() {
+                grep -ls '^Uid:.0[^0-9]' /proc/[0-9]*/status | sed 's/status$/cmdline/' |
+                    xargs grep -als '^flock.-o./run/cluster.sh.-c' | grep -q .
+            }
+            """.formatted(PrivateLock.FOLDER);
     /** A second call of the same walk waits for the first, and gets its result. */
+    private static final String RUN_ONCE = OPEN_LOCK + """
+            flock 9 || exit
+            while older_patch_runs; do sleep 1; done
+            # Keeps a walk of 0.5.0 out, unless a user is in the way.
+            exec 8< /run/cluster; flock -n -s 8
+            ! grep -qs "^$walk " $result || exit 0
+            (umask 077; : > $log)
+            (exec 8<&- 9>&-; cd / && eval "unset line walk log result; $line") >> $log 2>&1
+            echo "$walk $?" > $result; sync $result
+            """;
     private static final String PATCH = """
             line=$(cat) walk=%d log=%s result=/var/lib/cluster/patch.result
             export line walk log result
-            setsid -w flock -o /run/cluster sh -c '
-                ! grep -qs "^$walk " $result || exit 0
-                (umask 077; : > $log)
-                (cd / && eval "unset line walk log result; $line") >> $log 2>&1
-                echo "$walk $?" > $result; sync $result' < /dev/null > /dev/null 2>&1
+            setsid -w sh -c %s < /dev/null > /dev/null 2>&1
             tail -n 20 $log
             read -r ended status < $result && [ "$ended" = $walk ] && exit "$status"
             """;
@@ -53,7 +72,13 @@ record NodeScripts(String node) {
 
     /** Runs a line at most once in a walk, and prints the end of its output. */
     void patch(String line, long walk, PrintWriter progress) throws IOException {
-        var result = new NodeShell(node).run(PATCH.formatted(walk, PATCH_LOG), line, PATCH_LIMIT);
+        if (askForPatch().status() == PATCH_RUNS) {
+            progress.println("  waiting for the command of an earlier call, which still runs on " + node + "; see "
+                    + PATCH_LOG + " there");
+            progress.flush();
+        }
+        var result = new NodeShell(node).run(PATCH.formatted(walk, PATCH_LOG, NodeShell.quoted(RUN_ONCE)), line,
+                PATCH_LIMIT);
         result.out().lines().forEach(printed -> progress.println("  | " + Table.printable(printed)));
         if (!result.success()) {
             throw new IOException((result.err().isBlank() ? "the command has exited with " + result.status()
@@ -64,7 +89,11 @@ record NodeScripts(String node) {
     /** Empty once no command of a patch runs there. */
     Optional<String> runningPatch() {
         return Optional.of("the command may still run on " + node + "; see " + PATCH_LOG + " there")
-                .filter(_ -> !new NodeShell(node).run("flock -n /run/cluster true", "", SHORT).success());
+                .filter(_ -> !askForPatch().success());
+    }
+
+    private NodeShell.Result askForPatch() {
+        return new NodeShell(node).run(OPEN_LOCK + "flock -n 9 && ! older_patch_runs || exit " + PATCH_RUNS, "", SHORT);
     }
 
     void reboot() throws IOException {
