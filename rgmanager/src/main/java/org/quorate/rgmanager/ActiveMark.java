@@ -1,8 +1,13 @@
 package org.quorate.rgmanager;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,19 +15,60 @@ import org.slf4j.LoggerFactory;
 /**
  * The file that says that services may run on this node. It exists from the start of a manager until one ends with all
  * of them stopped. After a failure of cmand, the node rejoins without a reboot only if it is gone.
+ *
+ * <p>Its text, in format 1, tells the next manager whether the locks name all that may run: the clean-up of this boot
+ * has finished, and the same dlmd has kept the locks since. Up to release 0.5.0 the file was empty.
  */
 final class ActiveMark {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveMark.class);
+    private static final int MODE = 0644;
+    private static final String CLEANING = "1 cleaning\n";
 
     private final Path file;
+    private final String cleaned;
 
-    ActiveMark(Paths paths) {
+    /** The mark of a manager that has just connected to dlmd. */
+    ActiveMark(Paths paths) throws IOException {
         file = paths.runFolder().resolve("rgmanager.active");
+        // Each dlmd makes its socket anew.
+        var socket = Files.readAttributes(paths.socket("dlmd"), BasicFileAttributes.class);
+        cleaned = "1 cleaned under dlmd " + socket.fileKey() + " " + socket.lastModifiedTime() + "\n";
     }
 
-    /** No service may start before this has succeeded. */
-    void set() throws IOException {
-        Files.write(file, new byte[0]);
+    /**
+     * Sets the mark. No service may start before this has succeeded.
+     *
+     * @param left what the previous manager of this boot has written down
+     * @return whether all services need the clean-up stop, because it is not known what may run here
+     */
+    boolean set(RunningFile.Content left) throws IOException {
+        boolean known = left.document().length > 0 && isCleaned(left);
+        write(known ? cleaned : CLEANING);
+        return !known;
+    }
+
+    private boolean isCleaned(RunningFile.Content left) throws IOException {
+        try {
+            String text = Files.readString(file, ISO_8859_1);
+            // A manager of an older release ran services only after its clean-up.
+            return text.isEmpty() ? !left.running().isEmpty() : text.equals(cleaned);
+        } catch (NoSuchFileException allStopped) {
+            return true;
+        }
+    }
+
+    /** The clean-up has finished. */
+    void cleaned() {
+        try {
+            write(cleaned);
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write: {}; the next rgmanager may stop resources that were started by hand", file,
+                    failed.getMessage());
+        }
+    }
+
+    private void write(String text) throws IOException {
+        AtomicFile.write(file, text.getBytes(ISO_8859_1), MODE);
     }
 
     void remove() {

@@ -90,7 +90,7 @@ public final class Rgmanager {
             loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT)));
             var locks = locks();
             var active = new ActiveMark(context.paths());
-            active.set();
+            boolean cleanAll = active.set(left) && !options.noInit();
             var fenced = new FencedLink(context.paths());
             var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder());
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
@@ -108,7 +108,7 @@ public final class Rgmanager {
             checks.use(CheckConfig.allOf(cluster.root()));
             Signals.on("HUP", () -> reconfigure(before.version()));
             Signals.on("USR1", () -> tell(new ServicesEvent.DumpAsked()));
-            Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, !options.noInit()));
+            Thread.ofVirtual().name("adopt").start(() -> begin(agents, locks, left, cleanAll));
             if (!last.equals(cluster)) {
                 tell(new ServicesEvent.Configured(source.services(cluster)));
             }

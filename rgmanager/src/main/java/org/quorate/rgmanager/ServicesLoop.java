@@ -173,6 +173,7 @@ final class ServicesLoop implements Closeable {
                 links.cman().running(running);
                 links.fenced().running(running);
             }
+            case ServicesEffect.CleanedUp() -> links.active().cleaned();
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> flushed().tell(keepers.request(epoch));
             case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);

@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
@@ -57,6 +58,7 @@ final class Reconfiguration {
     private final CoreContext context;
     private final Workers workers;
     private final Consumer<ServiceConfiguration> inUse;
+    private final IntPredicate missed;
     /** The newest configuration whose change has not begun; never older than the one in use. */
     private Optional<ServiceConfiguration> wanted = Optional.empty();
     /** The services of the running change, or else of the wanted one; empty without either, and after giveUp. */
@@ -88,9 +90,11 @@ final class Reconfiguration {
     /**
      * Nothing is going on.
      *
-     * @param inUse given the former configuration as soon as another is the one in use
+     * @param inUse  given the former configuration as soon as another is the one in use
+     * @param missed whether a version came into force while this node's manager was restarted
      */
-    Reconfiguration(CoreContext context, Workers workers, Consumer<ServiceConfiguration> inUse) {
+    Reconfiguration(CoreContext context, Workers workers, Consumer<ServiceConfiguration> inUse, IntPredicate missed) {
+        this.missed = missed;
         this.inUse = inUse;
         this.context = context;
         this.workers = workers;
@@ -313,7 +317,7 @@ final class Reconfiguration {
                 case INITIALIZE -> {
                     // The stop stands in for a probe that could not tell.
                     if (!context.findings().takeCertain(service) && !context.parts().isTaken(service, next)
-                            && !context.isHandsOff(context.self())) {
+                            && !context.isHandsOff(context.self()) && takesCharge(old, service)) {
                         await(service, INIT, "it is new");
                     }
                 }
@@ -327,6 +331,13 @@ final class Reconfiguration {
             }
         }
         giveOut();
+    }
+
+    /** Whether the change brings resources of a service under the cluster's control now, and not only redefines it. */
+    private boolean takesCharge(ServiceConfiguration old, ServiceName service) {
+        return !missed.test(next.version()) && (next.replicated().isUnit(service) || !old.has(service)
+                || !old.parts(service).containsAll(next.parts(service))
+                || next.root(service).orElseThrow().subtree().anyMatch(use -> !old.hasResource(use.path())));
     }
 
     /** What is new in a service that runs here may still be a part of another one elsewhere. Nobody waits for that. */

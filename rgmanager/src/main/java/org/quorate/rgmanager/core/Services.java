@@ -100,7 +100,7 @@ public final class Services {
         answers = new Answers(context, orders);
         reconciler = new Reconciler(context, workers, peerCalls, events, replication);
         router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes);
-        reconfiguration = new Reconfiguration(context, workers, this::configured);
+        reconfiguration = new Reconfiguration(context, workers, this::configured, this::hasMissed);
         records = new RecordUpdates(context, workers, orders, events, probes);
         handsOff = new HandsOffNode(context, workers, replication.attributes());
         outdated = new OutdatedServices(context, workers, replication.attributes());
@@ -156,7 +156,10 @@ public final class Services {
             case ServicesEvent.ResourcesAsked(long client) ->
                     context.put(new ServicesEffect.AnswerResources(client, new ResourceFacts(context, workers).all()));
             case ServicesEvent.PatienceOver(long client) -> router.patienceOver(client);
-            case ServicesEvent.Configured(var next) -> probes.beforeUpdate(next, () -> configure(next));
+            case ServicesEvent.Configured(var next) -> {
+                leftBehind.offered(next.version());
+                probes.beforeUpdate(next, () -> configure(next));
+            }
             case ServicesEvent.EndAsked() -> endInOrder();
             case ServicesEvent.DumpAsked() ->
                     context.put(new ServicesEffect.WriteDump(new Dump(context, workers).text(part.phase())));
@@ -259,6 +262,10 @@ public final class Services {
     private void begin(ServicesEvent.Began began) {
         leftBehind.begin(began);
         context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
+    }
+
+    private boolean hasMissed(int version) {
+        return leftBehind.hasMissed(version);
     }
 
     private void watch() {

@@ -17,13 +17,17 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
-/** Recovery of what the previous manager left running on this node: it is looked after again, or stopped. */
+/**
+ * Recovery of what the previous manager left running on this node: it is looked after again, or stopped. Only the first
+ * manager of a boot stops all other services too. Later on, whatever else is active here is somebody's work by hand.
+ */
 final class StartupRecovery {
     private final CoreContext context;
     private final Workers workers;
@@ -40,6 +44,12 @@ final class StartupRecovery {
     private final SortedSet<ServiceName> unknown = new TreeSet<>();
     /** Whether the Began event has arrived; never reset. */
     private boolean known;
+    /** Whether all services get the clean-up stop; set with {@link #known}. */
+    private boolean cleansAll;
+    /** Whether this manager has ever agreed with the others. */
+    private boolean joined;
+    /** The newest version of cluster.conf that came before it had {@link #joined}; 0 for none. */
+    private int missedVersion;
 
     StartupRecovery(CoreContext context, Workers workers, RecordUpdates records, EpochSync sync,
             Emergency emergency, ManagerLifecycle lifecycle, HandsOffNode handsOff) {
@@ -60,6 +70,7 @@ final class StartupRecovery {
     /** It becomes known. */
     void begin(ServicesEvent.Began left) {
         known = true;
+        cleansAll = left.clean();
         var orphans = new LinkedHashSet<>(left.orphans());
         context.parts().found(left.parts());
         new TreeMap<>(left.kept()).forEach((service, by) -> workers.of(service).keepConfiguration(by));
@@ -78,7 +89,7 @@ final class StartupRecovery {
         records.remember();
         adopted.stream().filter(service -> !orphans.contains(service)).forEach(handsOff::found);
         // Without their locks, the resources of hands-off services would not be spared by the stop of another service.
-        toClean.addAll(left.clean() && handsOff.unlocked().isEmpty() ? context.services() : List.of());
+        toClean.addAll(handsOff.unlocked().isEmpty() ? suspects(left) : List.of());
         toClean.stream().filter(this::isPaused).forEach(spared::add);
         toClean.removeAll(spared);
         left.arrivals().forEach(spared::remove);
@@ -101,6 +112,24 @@ final class StartupRecovery {
         List.copyOf(toClean).forEach(this::clean);
     }
 
+    /** The services that may be active here without a lock. A record outlasts the lock if dlmd has lost that. */
+    private List<ServiceName> suspects(ServicesEvent.Began left) {
+        return left.clean() ? context.services() : left.remembered().stream().map(written -> written.record().name())
+                .filter(context.configuration()::has).toList();
+    }
+
+    /** A version of cluster.conf is in force. */
+    void offered(int version) {
+        if (!joined) {
+            missedVersion = Math.max(missedVersion, version);
+        }
+    }
+
+    /** Whether a version came into force while this node's manager was restarted, so that it stops nothing new here. */
+    boolean hasMissed(int version) {
+        return version <= missedVersion && !cleansAll;
+    }
+
     /** At first by the orders on this node's disk. Somebody may run the service by hand; the resume will probe it. */
     private boolean isPaused(ServiceName unit) {
         var service = context.configuration().replicated().serviceOf(unit);
@@ -110,6 +139,7 @@ final class StartupRecovery {
 
     /** Makes up for the stops that were left out for a pause, if that turns out to have ended long ago. */
     void look() {
+        joined |= context.agreed();
         while (!spared.isEmpty() && context.agreed()) {
             var service = spared.removeFirst();
             if (!isPaused(service) && !workers.of(service).lock().isWanted()
@@ -192,6 +222,7 @@ final class StartupRecovery {
 
     private void cleaned() {
         context.say(Weight.EVENT, "Services Initialized");
+        context.put(new ServicesEffect.CleanedUp());
         context.parts().finishAdoption(unknown);
         // Before the first epoch nothing is known of quorum: it is there in a moment, and decides.
         boolean unprotected = context.members().isKnown() && !context.quorate();

@@ -416,7 +416,7 @@ final class Rehearsal {
                     ServicesEffect.AnswerFacts _, ServicesEffect.AnswerResources _,
                     ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
-                    ServicesEffect.End _ -> { /* no core waits for these */ }
+                    ServicesEffect.CleanedUp _, ServicesEffect.End _ -> { /* no core waits for these */ }
         }
     }
 

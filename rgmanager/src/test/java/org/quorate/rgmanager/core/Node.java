@@ -51,6 +51,8 @@ public final class Node {
     Epoch epoch = Epoch.NONE;
     List<VersionedRecord> remembered = List.of();
     int rememberedVersion;
+    /** Whether a manager has finished its clean-up since the boot. */
+    boolean cleaned;
     /** What its disk holds; it outlasts a reboot. */
     StoredAttributes attributes = StoredAttributes.NONE;
     Duration diskDelay = Duration.ofMillis(5);
@@ -117,6 +119,7 @@ public final class Node {
         wantsReboot = false;
         remembered = List.of();
         rememberedVersion = 0;
+        cleaned = false;
         rememberedKept = new TreeMap<>();
         running.clear();
         life++;
@@ -147,7 +150,7 @@ public final class Node {
         var parts = world.locks.parts().heldBy(this);
         at(time.soon(5), () -> {
             tell(new ServicesEvent.AttributesRead(attributes));
-            tell(new ServicesEvent.Began(remembered, kept, orphans, expected, parts, true));
+            tell(new ServicesEvent.Began(remembered, kept, orphans, expected, parts, !cleaned));
             tell(new ServicesEvent.EpochInstalled(epoch));
             if (before.version() != world.configuration().version()) {
                 tell(new ServicesEvent.Configured(world.configuration()));

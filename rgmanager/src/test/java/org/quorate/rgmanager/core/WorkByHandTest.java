@@ -294,17 +294,19 @@ class WorkByHandTest {
         assertThat(calls()).doesNotContain("[stop] script:app");
     }
 
-    @Test
-    void aManagerThatHasMissedTheResumeStopsLeftovers() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aManagerThatHasMissedTheResumeStopsLeftoversOnlyAfterABoot(boolean firstOfBoot) {
         boot(service(APP));
         pause(false, true);
         world.crashManager(world.node(3));
         cluster.pass(5);
         pause(false, false);
         cluster.startByHand(3, "a", "script:app");
+        world.node(3).cleaned = !firstOfBoot;
         world.startManager(world.node(3));
         cluster.pass(30);
-        assertThat(world.node(3).running).isEmpty();
+        assertThat(world.node(3).running.isEmpty()).isEqualTo(firstOfBoot);
     }
 
     @Test

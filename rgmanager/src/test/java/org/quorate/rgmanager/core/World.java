@@ -241,6 +241,7 @@ public final class World {
                 node.remembered = running;
                 node.rememberedVersion = version;
             }
+            case ServicesEffect.CleanedUp() -> node.cleaned = true;
             case ServicesEffect.Answer(long client, var reply) ->
                     answers.put(client, wording.all(RgReply.class, reply));
             case ServicesEffect.StoreAttributes(var copy) -> node.at(node.diskDelay, () -> {

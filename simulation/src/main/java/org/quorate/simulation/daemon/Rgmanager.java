@@ -40,6 +40,8 @@ public final class Rgmanager {
     public static final String REMEMBERED = "rgmanager.state";
 
     private static final String ATTRIBUTES = "rgmanager.attributes";
+    /** The dlmd under which the clean-up of this boot has finished; the real manager keeps that in its active mark. */
+    private static final String CLEANED = "rgmanager.cleaned";
     private static final String DECLARED_GONE = "is disabled though its agents could not stop it";
 
     private final SimulatedNode node;
@@ -63,8 +65,12 @@ public final class Rgmanager {
     Rgmanager(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
-        node.machine().runDirectory().put(Rejoin.SERVICES_MAY_RUN, true);
         var left = left();
+        var run = node.machine().runDirectory();
+        boolean cleanAll = left.isEmpty() || run.containsKey(Rejoin.SERVICES_MAY_RUN)
+                && !node.dlmd().equals(run.get(CLEANED));
+        run.put(CLEANED, cleanAll ? Optional.empty() : node.dlmd());
+        run.put(Rejoin.SERVICES_MAY_RUN, true);
         var before = left.map(one -> node.site().version(one.configuration())).orElse(node.serviceConfig());
         core = new Services(node.machine().id().number(), node.site().servicesOf(before),
                 node.now(), node.wallMillis() / 1000);
@@ -98,7 +104,7 @@ public final class Rgmanager {
         }
         locks.open(held -> on(new ServicesEvent.Began(
                 left.map(ServicesEffect.Remember::running).orElse(List.of()), left.map(this::kept).orElse(Map.of()),
-                held.services(), held.arrivals(), held.parts(), true)));
+                held.services(), held.arrivals(), held.parts(), cleanAll)));
         if (before.version() != node.serviceConfig().version()) {
             reconfigure(Duration.ZERO);
         }
@@ -302,6 +308,7 @@ public final class Rgmanager {
                     answer.accept(reply);
                 }
             }
+            case ServicesEffect.CleanedUp() -> node.machine().runDirectory().put(CLEANED, node.dlmd());
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));
             case ServicesEffect.AnswerFacts _, ServicesEffect.AnswerResources _ ->

@@ -197,6 +197,14 @@ public sealed interface ServicesEffect {
         }
     }
 
+    /** The clean-up at start-up has finished; the next manager of this boot need not repeat it. */
+    record CleanedUp() implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
     /** Node attributes are to be put on disk; {@link ServicesEvent.AttributesWritten} comes if that succeeds. */
     record StoreAttributes(StoredAttributes copy) implements ServicesEffect {
         @Override

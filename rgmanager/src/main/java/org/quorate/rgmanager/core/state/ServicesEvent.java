@@ -28,7 +28,8 @@ public sealed interface ServicesEvent {
      * @param orphans    services whose locks this node still holds
      * @param arrivals   VMs whose second locks it still holds: they may have been sent here
      * @param parts      what services are made of whose locks it still holds, and whether others may hold them too
-     * @param clean      whether all services are to be stopped first, known to run here or not
+     * @param clean      whether all services are to be stopped first, as after a boot; otherwise only those that the
+     *                   previous manager may have run, and that cannot be adopted
      */
     record Began(List<VersionedRecord> remembered, Map<ServiceName, ServiceConfiguration> kept,
             List<ServiceName> orphans,

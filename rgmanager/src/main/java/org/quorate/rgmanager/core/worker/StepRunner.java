@@ -239,6 +239,9 @@ final class StepRunner {
             }
             tree.stopped();
         }
+        if (operation == Operation.STOP && isNeedless()) {
+            return Optional.of(then.apply(Outcome.NOTHING));
+        }
         var configuration = tree.configuration();
         // A check can start resources too, by a repair. Only a wrong record leads here without a lock.
         boolean mayStart = operation == Operation.STATUS || operation == Operation.CONDITIONAL_START
@@ -258,6 +261,15 @@ final class StepRunner {
         }
         waitFor(new WaitCondition.Tree(run, then));
         return run.goOn().map(then);
+    }
+
+    /**
+     * Whether a stop could only hit work by hand, as when a recovery is given up on a node where no start has begun.
+     * An administrator's disable and the clean-up are meant to stop what the cluster has not started.
+     */
+    private boolean isNeedless() {
+        return request != ServiceRequest.INIT && request != ServiceRequest.DISABLE
+                && record().owner() != context.self() && !permission.mayRunHere() && !tree.mayRun();
     }
 
     /** Whether a start of some resources has to be made up for; true once. */
