@@ -1,6 +1,7 @@
 #!/bin/sh
 # script: a program of the administrator that knows start, stop and status as an LSB init script does.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -153,10 +154,25 @@ stop() {
     [ "$code" -eq 7 ] || failed stop "$code"
 }
 
+# sees_a_neighbour: whether a probe has succeeded only because another resource runs the same program.
+sees_a_neighbour() {
+    [ -n "${QUORATE_PROBE:-}" ] && [ -r "$here/neighbour-shellfuncs" ] || return
+    # The regular probe must stay cheap, and asks only scripts that nobody believes. A probe before a start may name the
+    # main process.
+    wants_identity || [ -n "${QUORATE_MAIN_PROCESS:-}" ] || return
+    . "$here/neighbour-shellfuncs" && is_explained || return
+    ocf_log info "$file status succeeds only because of the processes of another resource"
+}
+
 status() {
     validate || return
-    run status && name_pid_file && return
+    run status
     code=$?
+    if [ "$code" -eq 0 ]; then
+        ! sees_a_neighbour || return "$OCF_NOT_RUNNING"
+        name_pid_file
+        return
+    fi
     ocf_log err "$file status failed with exit status $code"
     # LSB: 1 and 2 are dead with traces left, 3 is not running.
     case $code in

@@ -40,7 +40,7 @@ class AgentFilesTest {
                 .containsExactly("ccsd", "cman", "fenced", "luci", "qdiskd", "rgmanager", "ricci");
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("address-shellfuncs",
                 "disk-shellfuncs", "event-shellfuncs", "follow-service", "identity-shellfuncs", "libvirt-shellfuncs",
-                "mount-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
+                "mount-shellfuncs", "neighbour-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
                 "postgres-shellfuncs", "server-shellfuncs", "quorate-functions");
     }
 

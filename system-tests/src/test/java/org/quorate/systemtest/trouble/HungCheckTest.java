@@ -64,7 +64,7 @@ class HungCheckTest {
         }
         for (var host : List.of(one, two)) {
             var agents = Files.createDirectories(host.root().resolve("usr/share/cluster"));
-            for (String name : List.of("service.sh", "script.sh", "ocf-shellfuncs")) {
+            for (String name : List.of("service.sh", "script.sh", "ocf-shellfuncs", "neighbour-shellfuncs")) {
                 Files.copy(Build.TREE.resolve("usr/share/cluster").resolve(name), agents.resolve(name),
                         StandardCopyOption.COPY_ATTRIBUTES);
             }
