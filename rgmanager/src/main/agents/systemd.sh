@@ -133,11 +133,11 @@ release() {
     rm "$order" && systemctl daemon-reload
 }
 
-# wanted_at_boot UNIT: whether something that starts at boot pulls it in, directly or through others. Sets parent to the
-# unit that wants it directly.
+# wanted_at_boot UNIT: whether something that starts at boot pulls it in, directly or through others. A socket, timer
+# or path that triggers it counts too. Sets parent to the unit that wants or triggers it directly.
 wanted_at_boot() {
     visited="$visited $1 "
-    for wanter in $(systemctl show --value -p WantedBy -p RequiredBy -p UpheldBy -- "$1"); do
+    for wanter in $(systemctl show --value -p WantedBy -p RequiredBy -p UpheldBy -p TriggeredBy -- "$1"); do
         case $visited in *" $wanter "*) continue ;; esac
         # The recursion overwrites variables, but not arguments.
         set -- "$wanter"
@@ -191,6 +191,13 @@ stays_off_at_boot() {
         *) advice="remove that dependency" ;;
     esac
     [ "$(systemctl is-enabled -- "$parent" 2> /dev/null)" != enabled ] || advice="run systemctl disable $parent"
+    case $parent in
+        *.socket | *.timer | *.path)
+            ocf_log warning "$parent starts at boot, and would start $unit outside the cluster;" \
+                "run systemctl disable --now $parent, or remove it from the unit that wants it"
+            return 1
+            ;;
+    esac
     ocf_log warning "$unit is enabled by ${link:-a dependency}: it would start at boot with $parent," \
         "outside the cluster; $advice"
     return 1

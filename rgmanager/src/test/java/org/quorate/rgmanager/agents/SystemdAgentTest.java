@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
 /**
@@ -210,6 +212,22 @@ class SystemdAgentTest {
         var start = agent("start", "db@main");
         assertThat(start.output()).contains("enabled by /run/units/all.service.wants/db@main.service",
                 "it would start at boot with all.service");
+        assertThat(start.status()).isEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"socket, [Socket]\\nListenStream=/run/web", "timer, [Timer]\\nOnActiveSec=1h",
+        "path, [Path]\\nPathExists=/run/web"})
+    void refusesAUnitWhoseTriggerStartsAtBoot(String type, String text) {
+        var trigger = "web." + type;
+        unit("web", "[Service]\\nExecStart=/bin/sleep 1000");
+        run("printf '" + text + "\\n' > /run/units/" + trigger + "; systemctl daemon-reload");
+        assertThat(agent("ready", "web")).isEqualTo(new Outcome(0, ""));
+        run("cd /run/units; mkdir boot.target.wants; ln -s ../" + trigger + " boot.target.wants;"
+                + " systemctl daemon-reload");
+        assertThat(agent("ready", "web")).isEqualTo(new Outcome(5, "boot " + trigger + "\n"));
+        var start = agent("start", "web");
+        assertThat(start.output()).contains("systemctl disable --now " + trigger);
         assertThat(start.status()).isEqualTo(6);
     }
 
