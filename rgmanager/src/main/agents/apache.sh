@@ -67,10 +67,21 @@ equipment() {
     if [ -r "$root/envvars" ]; then
         export APACHE_CONFDIR="$root"
         . "$root/envvars"
-        for directory in ${APACHE_RUN_DIR:+"$APACHE_RUN_DIR"} ${APACHE_LOCK_DIR:+"$APACHE_LOCK_DIR"}; do
-            make_directory "$directory" || return "$OCF_ERR_GENERIC"
-        done
+        [ -z "${APACHE_RUN_DIR:-}" ] || make_directory "$APACHE_RUN_DIR" || return "$OCF_ERR_GENERIC"
+        [ -z "${APACHE_LOCK_DIR:-}" ] || make_lock_directory || return "$OCF_ERR_GENERIC"
     fi
+}
+
+# make_lock_directory: it is in /run/lock, where any user can take its name first. Ours is used then.
+make_lock_directory() {
+    [ -e "$APACHE_LOCK_DIR" ] || [ -L "$APACHE_LOCK_DIR" ] || make_directory "$APACHE_LOCK_DIR" || return
+    case $(stat -c %U "$APACHE_LOCK_DIR") in
+        root | "${APACHE_RUN_USER:-root}") ;;
+        *)
+            ocf_log warning "$APACHE_LOCK_DIR belongs to another user; using $folder/run instead"
+            APACHE_LOCK_DIR=$folder/run
+            ;;
+    esac
 }
 
 # configure: the configuration with each Listen for our addresses. Included files are written into it where they have a

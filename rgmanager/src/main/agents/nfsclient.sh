@@ -1,6 +1,8 @@
 #!/bin/sh
 # nfsclient: to whom a path is exported by NFS.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
+. "$here/nfs-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -132,6 +134,7 @@ check_needs() {
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     options=$(options)
+    guard_export_lock
     if ! complaint=$(exportfs -i ${options:+-o "$options"} "$(client):$path" 2>&1 < /dev/null); then
         ocf_log err "cannot export $path to $target: $complaint"
         return "$OCF_ERR_GENERIC"
@@ -144,6 +147,7 @@ start() {
 stop() {
     recall || find_export || return "$OCF_SUCCESS"
     equipped || return "$OCF_ERR_GENERIC"
+    guard_export_lock
     # Also if the table has lost it: mountd and the kernel keep their copies until exportfs writes the table again.
     # When it does, it resolves links, so that the export may reappear under its real path.
     for _ in 1 2 3; do

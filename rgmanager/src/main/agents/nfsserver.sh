@@ -205,7 +205,12 @@ start_tracker() {
     [ -d /run/systemd/system ] || ! command -v nfsdcld > /dev/null || nfsdcld < /dev/null > /dev/null 2>&1 || :
 }
 
-# end_programs NAME...: ends all processes of these names and waits, for 5 s at most, until they are gone.
+# is_of_nfs PID: any user can give a process a daemon's name. rpc.statd takes the user who has its directory.
+is_of_nfs() {
+    runs_as "$1" 0 statd rpcuser $(stat -c %u /var/lib/nfs/sm /var/lib/nfs/statd)
+}
+
+# end_programs NAME...: ends the NFS server's processes of these names and waits, for 5 s at most, until they are gone.
 end_programs() {
     tries=0
     while [ $tries -lt 100 ]; do
@@ -213,7 +218,7 @@ end_programs() {
         for process in /proc/[0-9]*; do
             read -r word < "$process/comm" || continue
             case " $* " in
-                *" $word "*) kill "${process#/proc/}" && found=yes ;;
+                *" $word "*) is_of_nfs "${process#/proc/}" && kill "${process#/proc/}" && found=yes ;;
             esac
         done 2> /dev/null
         [ $found = yes ] || return 0

@@ -191,7 +191,11 @@ await_no_backend() {
 users_of_data() {
     {
         # A link is read and not followed: it may lead to a file system that does not answer.
-        here=$(readlink -f "$data") && find /proc/[0-9]*/cwd -maxdepth 0 -lname "$here" -printf '%h\n' 2> /dev/null
+        # A server runs only as the user who has the data, and any other user can imitate one.
+        here=$(readlink -f "$data") && find /proc/[0-9]*/cwd -maxdepth 0 -lname "$here" -printf '%h\n' 2> /dev/null |
+            while read -r process; do
+                ! runs_as "${process#/proc/}" "$owner" "$(stat -c %u "$here" 2> /dev/null)" || echo "$process"
+            done
         marked_processes | sed 's, .*,,; s,^,/proc/,'
     } | sort -u | while read -r process; do
         case $(readlink "$process/exe") in

@@ -108,7 +108,7 @@ the_helper() {
     for entry in /proc/[0-9]*; do
         pid=${entry#/proc/}
         read -r word < "$entry/comm" && [ "$word" = "$server" ] && grep -qF "$folder/smb.conf" "$entry/cmdline" &&
-            shares_network "$pid" && read_process "$pid" && [ "$group" = "$pid" ] &&
+            runs_as "$pid" 0 && shares_network "$pid" && read_process "$pid" && [ "$group" = "$pid" ] &&
             mkdir -p "$folder" && echo "$pid $born" > "$pid_file"
     done
 } 2> /dev/null
