@@ -88,6 +88,11 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
         /** The default interval grows by a second for each of these that the time limit exceeds, qdisk(5). */
         private static final List<Integer> INTERVAL_STEPS_SECONDS = List.of(4, 22, 39, 50);
 
+        /** Its command line for a log, without arguments that may be secret. */
+        public String name() {
+            return Secrets.command(program);
+        }
+
         static Heuristic of(Element heuristic, Timing timing) {
             var limit = timing.timeout().minus(timing.interval());
             int steps = (int) INTERVAL_STEPS_SECONDS.stream().filter(step -> limit.toSeconds() > step).count();

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.Secrets;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.system.KilledProcesses;
 import org.quorate.system.Shortage;
@@ -36,7 +37,7 @@ final class HeuristicRuns implements Closeable {
         var word = FIRST_WORD.matcher(program);
         if (word.matches()
                 && QuietCommand.run(List.of("/bin/sh", "-c", LOOK_UP, word.group(1)), LOOK_UP_LIMIT).orElse(0) != 0) {
-            throw new IOException("heuristic '" + program + "': " + word.group(1)
+            throw new IOException("heuristic '" + Secrets.command(program) + "': " + word.group(1)
                     + " does not exist or is not executable; install it, or correct cluster.conf");
         }
     }
@@ -51,7 +52,7 @@ final class HeuristicRuns implements Closeable {
         }
         try {
             var command = Scheduling.withoutRealTime("/bin/sh", "-c", RUN_AND_CLEAN_UP, heuristic.program());
-            var child = Shortage.outlast("heuristic '" + heuristic.program() + "'", heuristic.limit(),
+            var child = Shortage.outlast("heuristic '" + heuristic.name() + "'", heuristic.limit(),
                     () -> QuietCommand.start(command));
             var status = QuietCommand.await(child, heuristic.limit());
             killed.add(heuristic.program(), child.survivors());

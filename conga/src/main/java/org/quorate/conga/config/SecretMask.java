@@ -19,7 +19,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Tokens;
 
 /**
- * Replaces passwords with placeholders before a text goes to a browser, and restores them when it comes back.
+ * Replaces {@link Secrets} with placeholders before a text goes to a browser, and restores them when it comes back.
  *
  * <p>It works on the text, so it also covers elements that are commented out. A placeholder is bound to the name of
  * its attribute: copied to another one, it stays a placeholder.
@@ -29,9 +29,11 @@ import org.quorate.conga.security.Tokens;
  * guesses. For the same reason, two clusters never share a mask.
  */
 public final class SecretMask {
+    /** A name may end in any letter. If its value were passed over, the quotes after it would be paired wrongly. */
     private static final Pattern ATTRIBUTE =
-            Pattern.compile("(?<![\\w.:-])([\\w.:-]++)(\\s*+=\\s*+)(\"[^\"<]*+\"|'[^'<]*+')");
+            Pattern.compile("((?<![\\w.:-])[\\w.:-]++|\\P{ASCII})(\\s*+=\\s*+)(\"[^\"<]*+\"|'[^'<]*+')");
     private static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{12}");
+    private static final int MOST_SEALINGS = 10;
 
     private final String key;
     private final Set<String> described;
@@ -71,7 +73,20 @@ public final class SecretMask {
     /** Masks the secrets that a user typed, whatever their values. The result has no other secrets. */
     public Sealed seal(ConfigText typed) {
         var secrets = new HashMap<String, String>();
-        var text = replace(typed, found -> {
+        var text = typed;
+        // The quotes of a placeholder can close a quote that was left open, which makes another value.
+        for (int round = 0; round < MOST_SEALINGS; round++) {
+            var next = seal(text, secrets);
+            if (next.equals(text)) {
+                return new Sealed(text, secrets);
+            }
+            text = next;
+        }
+        throw ApiException.invalid("several quotes are not closed; close them and try again");
+    }
+
+    private ConfigText seal(ConfigText typed, Map<String, String> secrets) {
+        return replace(typed, found -> {
             if (!holdsSecret(found)) {
                 return isPlaceholder(value(found)) ? quoted(value(found)) : found.group(3);
             }
@@ -79,7 +94,6 @@ public final class SecretMask {
             secrets.put(found.group(1) + placeholder, found.group(3));
             return quoted(placeholder);
         });
-        return new Sealed(text, secrets);
     }
 
     /** The quoted values behind the placeholders that {@link #hide} gives to a text. */
@@ -142,10 +156,12 @@ public final class SecretMask {
      * that quote no typed text.
      */
     public UnaryOperator<String> scrubber(ConfigText stored) {
-        var values = secrets(stored).flatMap(found -> Stream.of(value(found), decoded(found))).distinct()
+        String shown = replace(stored, found -> holdsSecret(found) ? "\"\"" : found.group(3)).text();
+        var values = secrets(stored).flatMap(found -> Stream.concat(Stream.of(value(found)),
+                        Secrets.quotable(found.group(1), decoded(found), shown))).distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed()).map(Pattern::quote).toList();
         var any = Pattern.compile("(?<!\\w)(" + String.join("|", values) + ")(?!\\w)");
-        return line -> values.isEmpty() ? line : any.matcher(line).replaceAll("(hidden)");
+        return line -> values.isEmpty() ? line : any.matcher(line).replaceAll(Secrets.HIDDEN);
     }
 
     /**
@@ -162,7 +178,7 @@ public final class SecretMask {
             var name = any.matcher(line);
             int end = Math.min(Secrets.startOfEmbedded(line),
                     !names.isEmpty() && name.find() ? name.end() : line.length());
-            return end == line.length() ? line : line.substring(0, end) + "(hidden)";
+            return end == line.length() ? line : line.substring(0, end) + Secrets.HIDDEN;
         };
     }
 

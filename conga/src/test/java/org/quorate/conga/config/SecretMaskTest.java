@@ -18,7 +18,8 @@ class SecretMaskTest {
     @ValueSource(strings = {"<a passwd='S3'/>", "<a password\n=\n\"S3'$1\\\"/>", "<!-- <a community='S3'/> -->",
         "<!-- a=' --><a snmp_priv_passwd='S3'/>", "<a options='user=u,password=S3'/>", "<a key='S3&amp;'/>",
         "<a url='https://u:S3@host'/>", "<a token='S3456789012'/>", "<a api_token='S3'/>",
-        "<a hexadecimal_kg='S3'/>", "<a options='p&#97;ssword=S3'/>"})
+        "<a hexadecimal_kg='S3'/>", "<a options='p&#97;ssword=S3'/>", "<a program='check -a S3'/>",
+        "<postgres settings=\"jit=off; ssl_passphrase_command='echo S3'\"/>", "<ocf anything='run\nS3'/>"})
     void hidesASecretAndRestoresItExactly(String text) {
         var config = new ConfigText(text);
         assertThat(mask.hide(config).text()).doesNotContain("S3");
@@ -57,6 +58,13 @@ class SecretMaskTest {
     void endsAPredictionAtTheNameOfASecret(String line, String shown) {
         var active = new ConfigText("<cluster><rm><db name='a' passwd='S3'/></rm></cluster>");
         assertThat(mask.with(List.of("pin")).truncator(List.of(active)).apply(line)).isEqualTo(shown);
+    }
+
+    @Test
+    void scrubsOneSettingFromAMessage() {
+        var stored = new ConfigText("<postgres settings=\"jit=off; ssl_passphrase_command='echo S3'\"/>");
+        assertThat(mask.scrubber(stored).apply("jit=off: command \"echo S3\" failed"))
+                .isEqualTo("jit=off: command \"(hidden)\" failed");
     }
 
     @Test

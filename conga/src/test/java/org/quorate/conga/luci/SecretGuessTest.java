@@ -30,7 +30,8 @@ class SecretGuessTest {
                 </clusternode>
               </clusternodes>
               <fencedevices>
-                <fencedevice name="pdu" agent="fence_own" ip="a" passwd="s3cret" pin="s3cret"/>
+                <fencedevice name="pdu" agent="fence_own" ip="a" passwd="s3cret" pin="s3cret"
+                    password_script="/bin/echo s3cret"/>
               </fencedevices>
             </cluster>
             """;
@@ -73,6 +74,7 @@ class SecretGuessTest {
         </cluster>       | <!-- passwd="GUESS" --></cluster>        | in a comment
         passwd="[^"]*"   | passwd="GUESS"                           | in its place
         pin="[^"]*"      | pin="GUESS"                              | known from the metadata
+        _script="[^"]*"  | _script="/bin/echo GUESS"                | in a command line
         passwd="[^"]*"   | é="x a=" passwd="GUESS"                  | behind misleading quotes
         """)
     void answersDoNotDependOnAGuess(String from, String to, String where) throws Exception {

@@ -42,9 +42,9 @@ final class Heuristics {
         int failures = (int) Math.max(1, started[index].until(now).toMillis() / heuristic.interval().toMillis());
         credit[index] = run.success() ? heuristic.tko() : Math.max(0, credit[index] - failures);
         if (run.success() && !wasUp) {
-            effects.add(new QdiskEffect.Log("Heuristic: '" + heuristic.program() + "' UP"));
+            effects.add(new QdiskEffect.Log("Heuristic: '" + heuristic.name() + "' UP"));
         } else if (credit[index] == 0 && (wasUp || !known[index])) {
-            effects.add(new QdiskEffect.Warn("Heuristic: '" + heuristic.program() + "' DOWN: " + run.outcome()));
+            effects.add(new QdiskEffect.Warn("Heuristic: '" + heuristic.name() + "' DOWN: " + run.outcome()));
         }
         known[index] = true;
         var next = started[index].plus(heuristic.interval());

@@ -53,6 +53,10 @@ class ChangePreviewTest {
               from 1 to 0; it starts again on n1 | only what decides is named
           <service name='a' domain='d'/> | <service name='a'/> | service:a keeps running with the new values + \
               reconfigure service:a: domain (d) was removed | only rgmanager reads it
+          <service name='a'><client name='c' target='*' options='x=S3'/></service> \
+            | <service name='a'><client name='c' target='*' options='ro'/></service> \
+            | service:a keeps running, but some resources change + restart client:c: options changes from (hidden) to \
+              ro | options may hold a password
           <service name='a'/> | <service name='b'/> | service:a stops and is removed: it is not in the new \
               configuration + service:b is new: it starts where its policy allows | one goes, one comes
           <guest name='a'/> | <service name='b'/> | guest:a is removed but keeps running, unmanaged: it is not in \

@@ -327,6 +327,16 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void aCommandLineStaysOutOfAReport() {
+        assertThat(exits(0, """
+                sed 's|<rm[^>]*>|&<check name="c" program="true -a Hunter2"/>|' /etc/template > /tmp/check.conf
+                quorate config apply /tmp/check.conf > /dev/null && cd $(mktemp -d) &&
+                    quorate report --output report.tar.gz localhost &&
+                    tar -xzOf report.tar.gz | grep -a 'Hunter2\\|<check'
+                """)).contains("program=\"(hidden)\"").doesNotContain("Hunter2");
+    }
+
+    @Test
     void anyUserGetsTheStatusAndChangesNothing() {
         assertThat(Cluster.asNobody(first(), "quorate status; quorate config show; quorate service why shop").out())
                 .containsPattern("shop +started").contains("<clusternode", "Recent decisions")

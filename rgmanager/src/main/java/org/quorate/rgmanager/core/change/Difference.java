@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.quorate.config.Secrets;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.rule.AgentApi;
@@ -27,8 +28,8 @@ record Difference(String line, Comparison effect) {
         for (ResourceAttribute before : old.attributes()) {
             var after = now.attribute(before.name());
             if (after.isEmpty()) {
-                all.add(new Difference(before.name() + " (" + before.value() + ") was removed",
-                        effect(before, old, now)));
+                String was = value(before).equals(Secrets.HIDDEN) ? Secrets.HIDDEN : "(" + before.value() + ")";
+                all.add(new Difference(before.name() + " " + was + " was removed", effect(before, old, now)));
             } else if (before.differsInKind(after.get())) {
                 all.add(new Difference(ofKind(before, after.get()), Comparison.DIFFERENT));
             } else if (!before.value().equals(after.get().value())) {
@@ -38,7 +39,7 @@ record Difference(String line, Comparison effect) {
         }
         for (ResourceAttribute after : now.attributes()) {
             if (old.attribute(after.name()).isEmpty()) {
-                all.add(new Difference(after.name() + " is new: " + after.value(), effect(after, old, now)));
+                all.add(new Difference(after.name() + " is new: " + value(after), effect(after, old, now)));
             }
         }
         return all;
@@ -62,10 +63,15 @@ record Difference(String line, Comparison effect) {
             return "the agent's metadata for " + after.name() + " changed";
         }
         return after.name() + (after.inherited() ? " is inherited now"
-                : " is set to " + after.value() + " and not inherited any more");
+                : " is set to " + value(after) + " and not inherited any more");
     }
 
     private static String shown(ResourceAttribute attribute) {
-        return attribute.value().isEmpty() ? "\"\"" : attribute.value();
+        return attribute.value().isEmpty() ? "\"\"" : value(attribute);
+    }
+
+    /** The lines go into previews and logs. */
+    private static String value(ResourceAttribute attribute) {
+        return Secrets.shown(attribute.name(), attribute.value());
     }
 }

@@ -20,8 +20,9 @@ import org.quorate.system.Paths;
 
 /** Removes credentials from a report: by attribute name in configurations, and by value in every other text. */
 public final class Redaction {
-    private static final String HIDDEN = "(hidden)";
-    private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.:-]++)\\s*+=\\s*+(\"[^\"<]*+\"|'[^'<]*+')");
+    private static final String HIDDEN = Secrets.HIDDEN;
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile("([\\w.:-]++|\\P{ASCII})\\s*+=\\s*+(\"[^\"<]*+\"|'[^'<]*+')");
     private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?-->");
     private static final Pattern ASSIGNMENT =
             Pattern.compile("(?<![\\w-])([\\w-]++)=(?=(\"[^\"\n]*+\"|'[^'\n]*+'|\\S{1,1000}+))");
@@ -48,11 +49,14 @@ public final class Redaction {
 
     /** Remembers the credentials in a cluster.conf, both as written and as an agent gets them. */
     void learn(byte[] configuration) {
-        described.addAll(secretParameters.apply(XmlText.readable(configuration)));
-        ATTRIBUTE.matcher(XmlText.readable(configuration)).results().filter(this::isSecret).forEach(found -> {
+        String text = XmlText.readable(configuration);
+        described.addAll(secretParameters.apply(text));
+        String shown = withoutSecretAttributes(text);
+        ATTRIBUTE.matcher(text).results().filter(this::isSecret).forEach(found -> {
             secrets.add(value(found));
             ClusterFile.parse(("<a v=" + found.group(2) + "/>").getBytes(UTF_8)).root()
-                    .flatMap(root -> root.attribute("v")).ifPresent(secrets::add);
+                    .flatMap(root -> root.attribute("v")).stream()
+                    .flatMap(value -> Secrets.quotable(found.group(1), value, shown)).forEach(secrets::add);
         });
         secrets.removeIf(String::isBlank);
     }
@@ -62,10 +66,14 @@ public final class Redaction {
         if (ClusterFile.parse(bytes).root().isEmpty()) {
             return "Left out: the file is not well-formed, so its passwords cannot be found.\n";
         }
-        String text = COMMENT.matcher(XmlText.readable(bytes))
+        return withoutKnownSecrets(withoutSecretAttributes(XmlText.readable(bytes)));
+    }
+
+    private String withoutSecretAttributes(String configuration) {
+        String text = COMMENT.matcher(configuration)
                 .replaceAll(comment -> "<!-- " + HIDDEN + comment.group().replaceAll("[^\n]", "") + " -->");
-        return withoutKnownSecrets(ATTRIBUTE.matcher(text).replaceAll(found ->
-                Matcher.quoteReplacement(isSecret(found) ? found.group(1) + "=\"" + HIDDEN + '"' : found.group())));
+        return ATTRIBUTE.matcher(text).replaceAll(found ->
+                Matcher.quoteReplacement(isSecret(found) ? found.group(1) + "=\"" + HIDDEN + '"' : found.group()));
     }
 
     /** A log, a settings file or a command's output, without credentials. */
@@ -74,7 +82,7 @@ public final class Redaction {
         var result = new StringBuilder();
         int copied = 0;
         for (var found = ASSIGNMENT.matcher(text); found.find();) {
-            if (found.start() >= copied && Secrets.holdsSecret(found.group(1), found.group(2), described)) {
+            if (found.start() >= copied && Secrets.isAssigned(found.group(1), found.group(2), described)) {
                 result.append(text, copied, found.end()).append(HIDDEN);
                 copied = found.end(2);
             }

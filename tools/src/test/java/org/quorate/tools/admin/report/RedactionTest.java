@@ -25,13 +25,25 @@ class RedactionTest {
     @ParameterizedTest
     @ValueSource(strings = {"<d passwd='hunter2'/>", "<d snmp_priv_passwd =\n\"hunter2\"/>", "<d community='hunter2'/>",
         "<netfs options='user=a,password=hunter2'/>", "<vm uri='qemu://a:hunter2@b/'/>", "<!-- it is hunter2 -->",
-        "<d token='hunter2hunter2'/>", "<d password='hunter2' note='hunter2'/>"})
+        "<d token='hunter2hunter2'/>", "<d password='hunter2' note='hunter2'/>", "<d é='x y=' passwd='hunter2'/>",
+        "<postgres settings=\"ssl_passphrase_command='echo hunter2'\"/>", "<heuristic program='check -a hunter2'/>"})
     void hidesCredentialsInEachEncodingAndKeepsTheRest(String element) {
         for (var charset : List.of(UTF_8, UTF_16)) {
             byte[] file = ("<cluster><totem token='3000'/>" + element + "</cluster>").getBytes(charset);
             redaction.learn(file);
             assertThat(redaction.configuration(file)).contains("token='3000'", "(hidden)").doesNotContain("hunter2");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        changed to "push Hunter2 node01 %p"        | changed to "(hidden)"
+        failed: push Hunter2 node01 pg_wal/0001    | failed: push (hidden) node01 pg_wal/0001
+        CCSD_OPTS="-x y" PRETTY_NAME="Debian 13"   | CCSD_OPTS=(hidden) PRETTY_NAME="Debian 13"
+        """)
+    void hidesCommandLinesInLogs(String line, String expected) {
+        redaction.learn("<d name='node01' settings=\"archive_command='push Hunter2 node01 %p'\"/>".getBytes(UTF_8));
+        assertThat(redaction.text(line.getBytes(UTF_8))).isEqualTo(expected);
     }
 
     @Test
