@@ -84,7 +84,10 @@ old_daemon_runs() {
             old_release=0.2.0
             [ ! -e "$copy/quorate-client.jar" ] || old_release=0.3.0
             for daemon in rgmanager fenced dlmd qdiskd cmand ccsd; do
-                read -r pid < "$tree/run/cluster/$daemon.pid" && grep -qF "$copy/" "/proc/$pid/cmdline" && return
+                read -r pid < "$tree/run/cluster/$daemon.pid" || continue
+                # Another user may have got the pid of a dead daemon.
+                owner=$(stat -c %u "$tree/run/cluster/$daemon.pid")
+                grep -q "^Uid:.${owner}[^0-9]" "/proc/$pid/status" && grep -qF "$copy/" "/proc/$pid/cmdline" && return
             done
         fi
     done
