@@ -89,6 +89,14 @@ class DiskIdentityTest {
     }
 
     @Test
+    void findsADiskThatBlkidsCacheHides() throws IOException {
+        try (var node = new Installed(folder); var disk = node.loopDevice()) {
+            node.program("findfs", "[ \"$BLKID_FILE\" = /dev/null ] && echo " + disk.name() + "\n");
+            assertThat(probe(node, "LABEL=data").identity().isKnown()).isTrue();
+        }
+    }
+
+    @Test
     void answersWithoutTheUuidOfADiskThatHangs() throws IOException {
         try (var node = new Installed(folder); var disk = node.loopDevice()) {
             node.program("blkid", "exec setsid sleep 1000\n");

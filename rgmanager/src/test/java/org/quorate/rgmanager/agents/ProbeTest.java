@@ -42,7 +42,8 @@ class ProbeTest {
     void findsADiskByItsUuid() throws IOException {
         try (var node = new Installed(folder); var disk = node.loopDevice()) {
             String uuid = node.sh("blkid -p -o value -s UUID " + disk.name()).strip();
-            node.sh("mount -m " + disk.name() + " '" + folder + "/a\nb'");
+            // blkid's cache is in /run, and other tests have used the same device.
+            node.sh("mount -t tmpfs run /run; mount -m " + disk.name() + " '" + folder + "/a\nb'");
             check(node, "fs", Map.of("device", "UUID=" + uuid, "mountpoint", "/data"), 160, "/a b");
             check(node, "fs", Map.of("device", "/dev/none", "mountpoint", "/data"), 7, "");
         }
