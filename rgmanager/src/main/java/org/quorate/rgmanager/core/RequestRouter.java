@@ -59,6 +59,7 @@ final class RequestRouter {
     private final Replication replication;
     private final Answers answers;
     private final TakingCharge charge;
+    private final StartOutcomes outcomes;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -72,6 +73,7 @@ final class RequestRouter {
     RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
             Replication replication, Answers answers, Probes probes) {
         charge = new TakingCharge(context, probes);
+        outcomes = new StartOutcomes(context);
         this.answers = answers;
         this.replication = replication;
         this.events = events;
@@ -169,6 +171,7 @@ final class RequestRouter {
 
     /** Goes on with the clients that wait, unless it is still for the same. */
     void look() {
+        outcomes.look();
         if (waiting.isEmpty() || context.isSyncing()) {
             return;
         }
@@ -383,6 +386,10 @@ final class RequestRouter {
     }
 
     private void reply(long client, RgRequest.Act act, Answer answer) {
+        outcomes.verify(act, answer, outcome -> tellOutcome(client, act, outcome));
+    }
+
+    private void tellOutcome(long client, RgRequest.Act act, Answer answer) {
         boolean toRun = act.request() == ENABLE || act.request() == RESTART || act.request() == RELOCATE;
         if (toRun && context.record(act.service()).is(FAILED) && answer.result().code() < 0) {
             context.report(Weight.HARM, "#43: Service " + act.service() + " has failed; can not start.", answer.why());

@@ -45,13 +45,24 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     /** What is being done with it, and where. */
-    String isSo(ServiceRecord record) {
+    public String isSo(ServiceRecord record) {
         return service + " is " + record.state().text()
                 + (record.owner() == 0 ? "" : " on " + cluster.nameOf(record.owner()));
     }
 
     String underWay(ServiceRecord record) {
         return isSo(record) + "; try again when that is over";
+    }
+
+    /** A start has met another request or a recovery, which goes on. */
+    public String inAnotherAttempt() {
+        return isSo(cluster.record(service)) + ": another attempt is still under way; see " + Phrase.WHY.mark(service);
+    }
+
+    /** The same once that has ended, and the service does not run. */
+    public String afterAnotherAttempt() {
+        return isSo(cluster.record(service)) + " after another request or a recovery that was under way; see "
+                + Phrase.WHY.mark(service);
     }
 
     String unattended(int owner) {

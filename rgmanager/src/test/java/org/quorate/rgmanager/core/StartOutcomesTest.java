@@ -1,0 +1,87 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+
+/** The answer to a request that meets another attempt to start its service, in both modes of processing. */
+@ParameterizedClass(name = "central {0}")
+@ValueSource(booleans = {false, true})
+class StartOutcomesTest extends OrderCases {
+    private static final String DISABLED = "<service name='web' autostart='0'><script name='app'/></service>";
+
+    StartOutcomesTest(boolean central) {
+        super(central);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ENABLE", "RESTART", "RELOCATE"})
+    void noRequestSucceedsForAServiceThatFailsEverywhere(ServiceRequest second) {
+        for (int millis = 0; millis < 1500; millis += 70) {
+            start(millis, DISABLED);
+            world.exitCodes.put("start script:app", 1);
+            world.durations.put("start script:app", Duration.ofMillis(200));
+            world.durations.put("stop script:app", Duration.ofMillis(200));
+
+            var answers = cross(second, millis);
+
+            assertThat(answers).as(cluster::story).noneMatch(answer -> answer.result().exitStatus() == 0);
+        }
+    }
+
+    @Test
+    void anEnableThatMeetsAStartIsAnsweredWhenTheServiceRuns() {
+        start(DISABLED);
+        world.durations.put("start script:app", Duration.ofSeconds(20));
+        ask(1, ServiceRequest.ENABLE);
+        cluster.pass(2);
+
+        long second = ask(2, ServiceRequest.ENABLE);
+        cluster.pass(10);
+
+        assertThat(world.answers).doesNotContainKey(second);
+        var answer = (RgReply.Ended) cluster.answerTo(second);
+        assertThat(answer.result()).isEqualTo(ServiceResult.RUNNING);
+        assertThat(answer.owner()).isEqualTo(cluster.nodeOf("web"));
+    }
+
+    @Test
+    void anEnableThatMeetsALongStartGetsNoSuccessBeforeItsEnd() {
+        start(DISABLED);
+        world.durations.put("start script:app", Duration.ofSeconds(80));
+        ask(1, ServiceRequest.ENABLE);
+        cluster.pass(2);
+        var began = world.now();
+
+        var answer = (RgReply.Ended) cluster.answerTo(ask(2, ServiceRequest.ENABLE));
+
+        // The event master takes one request after the other, so there the second one waits for the first.
+        if (began.until(world.now()).toSeconds() < 75) {
+            assertThat(answer.result()).isEqualTo(ServiceResult.TRY_AGAIN);
+            assertThat(answer.why()).contains("another attempt is still under way");
+        } else {
+            assertThat(answer.result()).isEqualTo(ServiceResult.RUNNING);
+        }
+    }
+
+    private List<RgReply.Ended> cross(ServiceRequest second, int afterMillis) {
+        long first = ask(1, ServiceRequest.ENABLE);
+        world.runUntil(world.now().plus(Duration.ofMillis(afterMillis)));
+        long other = ask(2 + afterMillis / 70 % 2, second);
+        return List.of((RgReply.Ended) cluster.answerTo(first), (RgReply.Ended) cluster.answerTo(other));
+    }
+
+    private long ask(int node, ServiceRequest request) {
+        return world.ask(world.node(node), new RgRequest.Act(request, WEB, 0, false));
+    }
+}
