@@ -107,6 +107,9 @@ public final class ChangePreview {
             return Preview.unknown(preview.falseStart.get() + "; try again when the cluster has settled");
         }
         preview.risks.addAll(RiskySwitchovers.in(runs, running, state));
+        var paused = new PausedDependents(runs, preview.next);
+        preview.remarks.addAll(paused.remarks());
+        preview.risks.addAll(paused.risks());
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),

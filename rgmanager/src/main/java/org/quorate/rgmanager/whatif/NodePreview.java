@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ResourceChange;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
@@ -72,9 +73,12 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
             }
             runs.add(new RehearsedChanges(running, _ -> causes, failures, before, state.sightings().toList(), cluster));
         }
+        var paused = new PausedDependents(runs, next);
+        remarks.addAll(paused.remarks());
         return new Preview(List.of(votes), running.declared().stream()
                 .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "",
-                List.of(), false, List.of(), RiskySwitchovers.in(runs, running, state));
+                List.of(), false, List.of(),
+                Stream.concat(RiskySwitchovers.in(runs, running, state).stream(), paused.risks().stream()).toList());
     }
 
     static List<Integer> ids(List<String> names, ServiceConfiguration by) {

@@ -70,6 +70,10 @@ record Position(boolean runs, String owner, List<String> instances, int node, Op
         return new Position(runs, owner, all, node, obstacle, detail);
     }
 
+    boolean isOn(String name) {
+        return runs && (owner.isEmpty() ? instances.contains(name) : owner.equals(name));
+    }
+
     boolean isDisabled() {
         return !runs && obstacle.isEmpty();
     }

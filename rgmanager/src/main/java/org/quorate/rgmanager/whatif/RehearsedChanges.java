@@ -83,6 +83,32 @@ final class RehearsedChanges {
         return after.getOrDefault(service, ABSENT).owner();
     }
 
+    /** The services that are frozen at the end, and have run all the time. */
+    Stream<ServiceName> leftPaused() {
+        return frozen.stream().filter(service -> now.has(service) && ran(service)
+                && after.getOrDefault(service, ABSENT).runs() && !stoppedWhole(service)).sorted();
+    }
+
+    private boolean ran(ServiceName service) {
+        return before.getOrDefault(service, ABSENT).runs();
+    }
+
+    /** Whether a service ran at the beginning, and does not at the end. */
+    boolean loses(ServiceName service) {
+        return ran(service) && !after.getOrDefault(service, ABSENT).runs();
+    }
+
+    /** Whether a service ran at the beginning, and was down for a moment at least. */
+    boolean interrupts(ServiceName service) {
+        return ran(service) && stoppedWhole(service);
+    }
+
+    /** Whether a node had a service, or an instance of one without a primary, and has it no more. */
+    boolean takesOff(ServiceName service, String node) {
+        return !node.isEmpty() && before.getOrDefault(service, ABSENT).isOn(node)
+                && !after.getOrDefault(service, ABSENT).isOn(node);
+    }
+
     /** The change of a service. {@code owners} are the nodes on which it ends in any timing. */
     ServiceChange of(ServiceName service, List<String> owners) {
         var was = before.getOrDefault(service, ABSENT);
