@@ -85,7 +85,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         } else if (end.wayBack(change).isEmpty()) {
             return new End(end.result(), end.message() + "; 'quorate status' says what to do");
         }
-        return undoes ? undo(change.undo().get(), end, watching)
+        return undoes ? undo(change, end, watching)
                 : new End(end.result(), end.message() + "; to undo the change, run: " + change.undo().get().command());
     }
 
@@ -93,27 +93,60 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         try {
             change.action().run(progress);
         } catch (IOException failed) {
-            return new End(Result.FAILED, watch.flatMap(Watch::failure).orElseThrow(() -> failed));
+            return afterFailedOrder(change, watch, failed);
         }
         if (!change.changes()) {
             return new End(Result.UNCHANGED, "Nothing was changed.");
         }
-        return watch.isPresent() ? watch.get().await() : new End(Result.DONE, "Done.");
+        if (watch.isEmpty()) {
+            return new End(Result.DONE, "Done.");
+        }
+        var end = watch.get().await();
+        return end.result() != Result.DONE ? end : change.goal().look().filter(now -> !now.arrived())
+                .map(now -> new End(Result.FAILED, "the change did not last: " + now.words())).orElse(end);
+    }
+
+    /** An order can fail half way without any agent's error, as when its target loses power. */
+    private End afterFailedOrder(PlannedChange change, Optional<Watch> watch, IOException failed) throws IOException {
+        var error = watch.flatMap(Watch::failure);
+        if (error.isPresent()) {
+            return new End(Result.FAILED, error.get());
+        }
+        var found = change.goal().look();
+        if (found.filter(now -> !now.untouched()).isEmpty()) {
+            if (undoes && change.undo().isPresent()) {
+                progress.println("Nothing is undone, because " + found.map(now -> now.words() + " as before.")
+                        .orElse("the order itself has failed; 'quorate status' shows what it has left."));
+            }
+            throw failed;
+        }
+        if (watch.isPresent()) {
+            // The cluster may still be recovering the service, and takes no move until then.
+            watch.get().await();
+        }
+        return new End(Result.FAILED, failed.getMessage() + whereabouts(change, "; after that, "));
+    }
+
+    private static String whereabouts(PlannedChange change, String lead) {
+        return change.goal().look().map(now -> lead + now.words()).orElse("");
     }
 
     /** The way back needs no {@code --force}: it may bring back warnings that the cluster had before. */
-    private End undo(PlannedChange.Undo undo, End failure, Optional<Function<Touched, Watch>> watching)
+    private End undo(PlannedChange change, End failure, Optional<Function<Touched, Watch>> watching)
             throws InterruptedException {
+        var undo = change.undo().orElseThrow();
         progress.println("Undoing the change: " + undo.command());
         End end;
         try {
             var back = undo.planner().plan(paths);
             end = new ChangeRun(false, true, false, paths, progress)
-                    .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action()), watching);
+                    .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action())
+                            .aimingAt(back.goal()), watching);
         } catch (IOException failed) {
             end = new End(Result.FAILED, failed.getMessage());
         }
         return end.result().exitStatus() == 0 ? new End(Result.UNDONE, failure.message() + "; the change was undone")
-                : new End(Result.FAILED, failure.message() + "; the undoing has failed too: " + end.message());
+                : new End(Result.FAILED, failure.message() + "; the undoing has failed too: " + end.message()
+                        + whereabouts(change, "; now "));
     }
 }

@@ -13,8 +13,28 @@ import org.quorate.tools.admin.remote.NodeShell;
  * @param changes whether the cluster is another afterwards
  * @param settles whether the local rgmanager can be asked afterwards if the cluster has settled
  * @param undo    empty if no single command takes it back
+ * @param goal    of a change that starts or moves one service
  */
-public record PlannedChange(Effect effect, boolean changes, boolean settles, Action action, Optional<Undo> undo) {
+public record PlannedChange(Effect effect, boolean changes, boolean settles, Action action, Optional<Undo> undo,
+        Goal goal) {
+    /** The place where a service is to run. A cluster also settles with the service elsewhere, if a node fails. */
+    @FunctionalInterface
+    public interface Goal {
+        /** That of any other change. */
+        Goal NONE = Optional::empty;
+
+        /** The service as it is now; empty if that is not known. */
+        Optional<Whereabouts> look();
+    }
+
+    /**
+     * A service, compared with its goal.
+     *
+     * @param untouched whether it is as it was before the change
+     * @param words     such as "service:web runs on node3"
+     */
+    public record Whereabouts(boolean arrived, boolean untouched, String words) {}
+
     /** Carries a change out. */
     @FunctionalInterface
     public interface Action {
@@ -34,6 +54,11 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
             return "quorate " + words.stream().map(word -> word.matches("[\\w.:@-]+") ? word : NodeShell.quoted(word))
                     .collect(Collectors.joining(" "));
         }
+    }
+
+    /** A change without a goal. */
+    public PlannedChange(Effect effect, boolean changes, boolean settles, Action action, Optional<Undo> undo) {
+        this(effect, changes, settles, action, undo, Goal.NONE);
     }
 
     /** A change without a way back. */
@@ -57,17 +82,23 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
                 progress -> {
                     action.run(progress);
                     next.action.run(progress);
-                }, changes && next.changes ? Optional.empty() : undo.or(next::undo));
+                }, changes && next.changes ? Optional.empty() : undo.or(next::undo),
+                next.changes ? Goal.NONE : goal);
     }
 
     /** The same with another prediction. */
     public PlannedChange with(Effect other) {
-        return new PlannedChange(other, changes, settles, action, undo);
+        return new PlannedChange(other, changes, settles, action, undo, goal);
+    }
+
+    /** The same with a goal. */
+    public PlannedChange aimingAt(Goal place) {
+        return new PlannedChange(effect, changes, settles, action, undo, place);
     }
 
     /** The same with a way back. */
     public PlannedChange undoneBy(ChangeOptions.Planner planner, String... words) {
         return new PlannedChange(effect, changes, settles, action,
-                Optional.of(new Undo(List.of(words), planner, true)));
+                Optional.of(new Undo(List.of(words), planner, true)), goal);
     }
 }

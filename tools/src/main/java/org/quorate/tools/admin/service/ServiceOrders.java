@@ -58,6 +58,7 @@ public final class ServiceOrders {
                     .then(storing(step(Plan.Action.ENABLE, Optional.empty())));
         }
         return PlannedChange.of(effectOf(step), progress -> tellOwner(orders.take(step, progress), progress))
+                .aimingAt(runningOn(Optional.empty()))
                 .undoneBy(paths -> anew(paths).stop(), "service", "stop", Names.shortName(name.text()));
     }
 
@@ -111,8 +112,43 @@ public final class ServiceOrders {
     PlannedChange move(Optional<String> node) throws IOException {
         var change = moveOneWay(node);
         return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
-                .map(owner -> change.undoneBy(paths -> anew(paths).move(Optional.of(owner)),
+                .map(owner -> change.undoneBy(paths -> anew(paths).moveBack(owner),
                         "service", "move", Names.shortName(name.text()), owner)).orElse(change);
+    }
+
+    /** rgmanager would interrupt the service for a node that cannot take it, and then put it anywhere. */
+    private PlannedChange moveBack(String node) throws IOException {
+        var change = moveOneWay(Optional.of(node));
+        if (change.effect().fails()) {
+            throw new IOException(node + " cannot take " + name + " back now");
+        }
+        return change;
+    }
+
+    /** The goal that the service runs, and on this node if one is given. */
+    private PlannedChange.Goal runningOn(Optional<String> node) {
+        return () -> {
+            try {
+                var now = active.status();
+                return recordIn(now).filter(_ -> now.servicesKnown()).map(one -> new PlannedChange.Whereabouts(
+                        now.stateOf(one).equals("started") && node.map(one.owner()::equals).orElse(true),
+                        record().map(old -> describe(old, status)).equals(Optional.of(describe(one, now))),
+                        describe(one, now)));
+            } catch (IOException unknown) {
+                return Optional.empty();
+            }
+        };
+    }
+
+    private static String describe(ClusterStatus.Service service, ClusterStatus in) {
+        String where = service.owner().isEmpty() ? "" : " on " + service.owner();
+        return service.name() + switch (in.stateOf(service)) {
+            case "started" -> " runs" + where;
+            case "unknown" -> " was last" + where + ", which has failed";
+            case "disabled" -> " is stopped";
+            case "stopped" -> " is down";
+            default -> " is " + service.state() + where;
+        };
     }
 
     /** The orders to this service, by the state that the cluster has by then. */
@@ -136,7 +172,7 @@ public final class ServiceOrders {
                 throw new IOException(name + " could not start on " + node.orElseThrow() + "; 'quorate service why "
                         + Names.shortName(name.text()) + "' says why");
             }
-        });
+        }).aimingAt(runningOn(node));
     }
 
     PlannedChange restart(Optional<String> resource) throws IOException {
@@ -284,7 +320,11 @@ public final class ServiceOrders {
     }
 
     private Optional<ClusterStatus.Service> record() {
-        return status.services().stream().filter(one -> one.name().equals(name.text())).findFirst();
+        return recordIn(status);
+    }
+
+    private Optional<ClusterStatus.Service> recordIn(ClusterStatus state) {
+        return state.services().stream().filter(one -> one.name().equals(name.text())).findFirst();
     }
 
     private boolean isIn(String state) {

@@ -108,6 +108,50 @@ class ChangeRunTest {
         assertThat(end.json(change).contains("\"my db\"")).isEqualTo(result == ChangeRun.Result.FAILED);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # order fails | undo  | n1 is up | result | message
+        true          | true  | true     | UNDONE | n2 has left; after that, db runs on n3; the change was undone
+        true          | false | true     | FAILED | n2 has left; after that, db runs on n3; to undo the change, run:
+        true          | true  | false    | FAILED | the undoing has failed too: n1 is away; now db runs on n3
+        false         | true  | true     | UNDONE | the change did not last: db runs on n3; the change was undone
+        false         | false | true     | FAILED | the change did not last: db runs on n3; to undo the change, run:
+        """)
+    void aMoveThatEndsOnAThirdNodeHasFailed(boolean orderFails, boolean undo, boolean homeIsUp, ChangeRun.Result result,
+            String message) throws IOException, InterruptedException {
+        undoes = undo;
+        var change = move(orderFails, new PlannedChange.Whereabouts(false, false, "db runs on n3"), homeIsUp);
+
+        var end = run(false, false, change);
+
+        assertThat(end.result()).isEqualTo(result);
+        assertThat(end.message()).contains(message);
+        assertThat(out.toString().lines().dropWhile(line -> !line.equals("waits")).anyMatch("goes back"::equals))
+                .isEqualTo(result == ChangeRun.Result.UNDONE);
+    }
+
+    @Test
+    void aRefusedMoveSaysWhyNothingIsUndone() {
+        undoes = true;
+        var change = move(true, new PlannedChange.Whereabouts(false, true, "db runs on n1"), true);
+
+        assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessage("n2 has left");
+        assertThat(out.toString()).contains("Nothing is undone, because db runs on n1 as before.");
+    }
+
+    private static PlannedChange move(boolean orderFails, PlannedChange.Whereabouts afterwards, boolean homeIsUp) {
+        return PlannedChange.of(Effect.NONE, _ -> {
+            if (orderFails) {
+                throw new IOException("n2 has left");
+            }
+        }).aimingAt(() -> Optional.of(afterwards)).undoneBy(_ -> {
+            if (!homeIsUp) {
+                throw new IOException("n1 is away");
+            }
+            return PlannedChange.of(Effect.NONE, progress -> progress.println("goes back"));
+        }, "service", "move", "db", "n1");
+    }
+
     @Test
     void nothingIsAwaitedIfNothingChanges() throws IOException, InterruptedException {
         var change = PlannedChange.none("It is so.");
