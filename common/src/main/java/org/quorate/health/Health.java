@@ -31,6 +31,11 @@ public record Health(List<HealthProblem> problems) {
         return ranked(Stream.concat(problems.stream(), why.map(ProblemKind.UNPROBED.ofCluster()::because).stream()));
     }
 
+    /** The same after a demand for status checks that not all services have passed, if there is such a reason. */
+    public Health notPassed(Optional<String> why) {
+        return ranked(Stream.concat(problems.stream(), why.map(ProblemKind.NOT_PASSED.ofCluster()::because).stream()));
+    }
+
     private static Health ranked(Stream<HealthProblem> found) {
         var problems = new LinkedHashMap<List<Object>, HealthProblem>();
         found.sorted(Comparator.comparing(HealthProblem::weight).thenComparing(Remedy::isConsequence)

@@ -133,6 +133,8 @@ public enum ProblemKind {
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
             "It runs again, but find the cause. This warning ends 10 minutes after the failure, or when you run"
                     + " quorate service clear {0} --keep-bans.", "service clear {0} --keep-bans"),
+    NOT_PASSED(Severity.WARNING, "Not all running services have passed their status checks",
+            "Wait for the start or recovery, or remove the cause. Then run quorate check --now again."),
     SERVICE_FROZEN(Severity.WARNING, "{0} is paused",
             "It is not checked or recovered until you run quorate service resume {0}.", "service resume {0}"),
     RESOURCE_PAUSED(Severity.WARNING, "{1} of {0} is paused",

@@ -26,7 +26,8 @@ public final class OrderProtocol {
                     .with(FIRST + 12, ServiceOrder.Lasting.class)
                     .with(FIRST + 13, ServiceOrder.CopyOrders.class)
                     .with(FIRST + 14, ServiceOrder.CopyBans.class)
-                    .with(FIRST + 15, ServiceOrder.ShutDown.class),
+                    .with(FIRST + 15, ServiceOrder.ShutDown.class)
+                    .with(FIRST + 16, ServiceOrder.RunChecks.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

@@ -109,6 +109,13 @@ public interface ServiceOrder {
     }
 
     /**
+     * Has the owners check all running resources that are not paused, and is answered when they have. A failed check is
+     * recovered from as usual, unless its resource has passed none since its start. The answer is a warning if a check
+     * has failed or given no result, or if an owner has release 0.5.0.
+     */
+    record RunChecks() implements ServiceOrder {}
+
+    /**
      * An enable, disable or freeze that outlasts a stop of all nodes, whatever {@code keep_orders} says. Such a freeze
      * is also taken while the service's node is hands-off, and goes on after that.
      */

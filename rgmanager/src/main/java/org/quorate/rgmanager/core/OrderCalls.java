@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.worker.DemandedChecks;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -36,6 +37,7 @@ final class OrderCalls {
     private final Replication replication;
     private final Settling settling;
     private final SightingWrites sightings;
+    private final DemandedChecks checks;
 
     OrderCalls(CoreContext context, PeerCalls peerCalls, Workers workers, Orders orders, Replication replication,
             SightingWrites sightings, Settling settling) {
@@ -46,6 +48,7 @@ final class OrderCalls {
         this.replication = replication;
         this.settling = settling;
         this.sightings = sightings;
+        checks = new DemandedChecks(context, workers);
     }
 
     /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
@@ -61,6 +64,8 @@ final class OrderCalls {
         }
         if (call.kind() == Kind.RESTART) {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
+        } else if (call.equals(OrderCall.RUN_CHECKS)) {
+            checks.demand(troubles -> peerCalls.answer(key, OwnerChecks.answer(troubles)));
         } else {
             peerCalls.answer(key, answer(ask, call));
         }
@@ -77,8 +82,9 @@ final class OrderCalls {
         }
     }
 
-    /** Tells all when the end of a ban has come by this member's clock, if it is the steward. */
+    /** Goes on with the checks. The steward also tells all when the end of a ban has come by its clock. */
     void look() {
+        checks.look();
         if (orders.takeEndOfBan()) {
             peerCalls.order(context.self(), new OrderCall(Kind.END_BANS, context.wallSeconds()), _ -> { });
         }

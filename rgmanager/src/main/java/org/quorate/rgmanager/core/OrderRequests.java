@@ -86,6 +86,7 @@ final class OrderRequests {
                     settling.check(version, List.of(), answer -> end(client, answer));
             case ServiceOrder.CheckChange change ->
                     settling.check(change.configVersion(), List.of(change), answer -> end(client, answer));
+            case ServiceOrder.RunChecks() -> new OwnerChecks(context, peerCalls).ask(answer -> end(client, answer));
             case ServiceOrder.Ban ban -> ban(client, ban);
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
             case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);

@@ -62,6 +62,54 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void aPausedDependentIsNamedAndADeadProgramIsFoundAtOnce() {
+        exits(0, ADD_FOLLOWER + " && quorate service pause app");
+        assertThat(exits(4, "quorate service stop shop -n")).contains("service:app is paused", "without service:shop");
+        assertThat(exits(0, "quorate service restart shop -n")).contains("service:app is paused", "is interrupted");
+        exits(0, "quorate service resume app");
+        assertThat(exits(0, "quorate check --now -t 20")).startsWith("OK");
+
+        cluster.nodes().forEach(node -> sh(node, "rm -f /run/app"));
+
+        var report = first().run(Cluster.PATIENCE, "quorate", "check", "--now", "-t", "20");
+        assertThat(report.out()).doesNotStartWith("OK").contains("service:app");
+        exits(0, "clusvcadm --wait && quorate service clear app");
+        assertThat(cluster.nodes()).anyMatch(node -> NodeFiles.exists(node, "run/app"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void neitherOfTwoEnablesSucceedsForAServiceThatFailsEverywhere() {
+        cluster.nodes().forEach(node -> sh(node, """
+                printf '#!/bin/sh\\nsleep 1; [ $1 = stop ] || exit 3' > /etc/slow; chmod +x /etc/slow"""));
+        exits(0, "quorate service add bad autostart=0 script file=/etc/slow");
+
+        var answers = cluster.nodes().stream().limit(2).map(node -> CompletableFuture.supplyAsync(
+                () -> node.run(Cluster.PATIENCE, "clusvcadm", "-e", "bad"), Thread::startVirtualThread)).toList();
+
+        assertThat(answers.stream().map(CompletableFuture::join)).noneMatch(answer -> answer.success());
+        exits(0, "quorate service stop bad");
+    }
+
+    @Test
+    @Tag("nightly")
+    void aMoveWhoseTargetLosesItsPowerIsUndone() {
+        var target = cluster.nodes().get(1);
+        exits(0, "quorate service add app script file=/etc/app && quorate service move app node1");
+        sh(target, "sed -i 's|start) :|start) : > /run/starting; sleep 60; :|' /etc/app");
+        var move = CompletableFuture.supplyAsync(() -> exits(1, "quorate service move app node2 --undo-on-failure"),
+                Thread::startVirtualThread);
+        cluster.await("the start on the target", () -> NodeFiles.exists(target, "run/starting"));
+        sh(target, "sed -i 's|: > /run/starting; sleep 60; ||' /etc/app");
+
+        target.powerOff();
+
+        assertThat(move.join()).contains("service:app runs on node3", "the change was undone");
+        assertThat(NodeFiles.exists(first(), "run/app")).isTrue();
+        cluster.awaitHealth();
+    }
+
+    @Test
     @Tag("nightly")
     void aStopOutlastsAPowerCutOfAllNodes() {
         exits(0, "quorate service stop shop");

@@ -17,6 +17,11 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
      * the restart of no resource that the sender asks of itself, because release 0.4.0 can read that, and ignores it.
      */
     public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.RESTART, 0);
+    /**
+     * The member that is asked checks its running services now. It travels as a {@code CHECK_SETTLED} with a resource,
+     * because release 0.5.0 can read that, and only answers it.
+     */
+    public static final OrderCall RUN_CHECKS = new OrderCall(Kind.CHECK_SETTLED, "status", 0);
 
     /** What is ordered. */
     public enum Kind {

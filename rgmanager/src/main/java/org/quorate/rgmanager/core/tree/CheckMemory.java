@@ -13,6 +13,9 @@ import org.quorate.time.Moment;
 public final class CheckMemory {
     private record Ran(int depth, Moment when) {}
 
+    /** The state of a check that an administrator has asked for. */
+    public enum Demand { NONE, OPEN, FAILED }
+
     /** When checks last ended since the resource was started; at most one entry for each depth. */
     private final List<Ran> ran = new ArrayList<>();
     /** When the resource was last started; counts for depths that are not in {@link #ran}. */
@@ -29,17 +32,44 @@ public final class CheckMemory {
     private boolean trialWanted;
     /** When the last trial passed; empty after a start, and after a trial that failed. */
     private Optional<Moment> trialPassed = Optional.empty();
+    /** A failure stays here until {@link #endDemand}, also if the resource is started again. */
+    private Demand demand = Demand.NONE;
 
     /**
      * The deepest of the checks whose interval has passed since they ran, or since the start; otherwise the shallowest,
-     * if the main process has exited.
+     * if the main process has exited, or on demand.
      */
     public Optional<ActionRule> due(List<ActionRule> actions, Moment now) {
         return enabled(actions)
                 .filter(a -> last(a.depth()).map(l -> l.until(now).compareTo(a.interval()) >= 0).orElse(true))
                 .max(Comparator.comparingInt(ActionRule::depth))
-                .or(() -> enabled(actions).filter(_ -> hasUncheckedExit())
+                .or(() -> enabled(actions).filter(_ -> hasUncheckedExit() || demand == Demand.OPEN && isUp())
                         .min(Comparator.comparingInt(ActionRule::depth)));
+    }
+
+    /** A program that has passed no check since its start may still be starting, so a demand gets only a trial. */
+    private boolean isUp() {
+        return !ran.isEmpty() || trialPassed.isPresent();
+    }
+
+    /** Has the next round check the resource whatever its intervals, unless its checks are turned off. */
+    public void openDemand(List<ActionRule> actions) {
+        demand = enabled(actions).findAny().isPresent() ? Demand.OPEN : Demand.NONE;
+    }
+
+    /** A check or a trial has ended. A failure counts here even if it is tolerated. */
+    public void meetDemand(boolean passed) {
+        if (demand == Demand.OPEN) {
+            demand = passed ? Demand.NONE : Demand.FAILED;
+        }
+    }
+
+    public Demand demand() {
+        return demand;
+    }
+
+    public void endDemand() {
+        demand = Demand.NONE;
     }
 
     private static Stream<ActionRule> enabled(List<ActionRule> actions) {
@@ -86,7 +116,8 @@ public final class CheckMemory {
 
     /** The shallowest check, if a trial is wanted. */
     public Optional<ActionRule> trial(List<ActionRule> actions) {
-        return trialWanted ? enabled(actions).min(Comparator.comparingInt(ActionRule::depth)) : Optional.empty();
+        return enabled(actions).filter(_ -> trialWanted || demand == Demand.OPEN)
+                .min(Comparator.comparingInt(ActionRule::depth));
     }
 
     public void trialEnded(boolean passed, Moment now) {

@@ -27,9 +27,13 @@ public final class CheckSlots {
         return limit;
     }
 
+    public boolean hasFree() {
+        return taken < limit;
+    }
+
     /** Takes a slot if one is free. An urgent check always gets one, or routine checks could delay a recovery. */
     boolean take(boolean urgent) {
-        if (taken >= limit && !urgent) {
+        if (!hasFree() && !urgent) {
             return false;
         }
         taken++;

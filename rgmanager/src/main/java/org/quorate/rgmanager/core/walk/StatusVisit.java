@@ -41,6 +41,7 @@ final class StatusVisit {
         return VisitStep.run(node, "status", depth, (exitCode, later) -> {
             slots.giveBack();
             node.checks().ended(depth, exits, later);
+            node.checks().meetDemand(exitCode == 0);
             return checked(exitCode, later);
         }).orElseThrow();
     }
@@ -54,6 +55,7 @@ final class StatusVisit {
         return VisitStep.run(node, "status", check.get().depth(), (exitCode, later) -> {
             slots.giveBack();
             node.checks().trialEnded(exitCode == 0, later);
+            node.checks().meetDemand(exitCode == 0);
             return decide(node.checks().lastResult(), later);
         }).orElseThrow();
     }

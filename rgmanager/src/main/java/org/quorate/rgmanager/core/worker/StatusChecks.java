@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
@@ -78,7 +79,7 @@ public final class StatusChecks {
         }
     }
 
-    private boolean mayBegin() {
+    boolean mayBegin() {
         return !held && worker.isIdle();
     }
 
@@ -106,9 +107,21 @@ public final class StatusChecks {
 
     /** Whether the service is supervised here, and has a resource that has passed no check since then. */
     public boolean awaitsPass(Moment since) {
+        return isSupervised() && unchecked(since).findAny().isPresent();
+    }
+
+    /** Whether the service runs here, and is not paused. */
+    boolean isSupervised() {
         var record = context.record(service);
-        return record.is(STARTED) && record.owner() == context.self() && !record.frozen()
-                && unchecked(since).findAny().isPresent();
+        return record.is(STARTED) && record.owner() == context.self() && !record.frozen();
+    }
+
+    /** Checks all running resources whatever their intervals, and returns them. {@link #mayBegin} must hold. */
+    List<TreeNode> beginDemanded() {
+        var resources = checkable().toList();
+        resources.forEach(use -> use.checks().openDemand(use.resource().actions()));
+        worker.accept(Job.own(STATUS, 0, "an administrator asks for a check"));
+        return resources;
     }
 
     /** Tries the checks of those resources ahead of their time, because a command waits for them. */
@@ -121,11 +134,14 @@ public final class StatusChecks {
         }
     }
 
-    /** A promotion is checked by its instance. */
     private Stream<TreeNode> unchecked(Moment since) {
+        return checkable().filter(use -> !use.checks().hasPassedSince(since, use.resource().actions()));
+    }
+
+    /** A promotion is checked by its instance. */
+    private Stream<TreeNode> checkable() {
         return tree.root().stream().flatMap(TreeNode::subtree).filter(use -> use.state() == ResourceState.STARTED
-                && !use.isNew() && use.role() != Role.PROMOTION
-                && !use.checks().hasPassedSince(since, use.resource().actions()));
+                && !use.isNew() && use.role() != Role.PROMOTION);
     }
 
     /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */

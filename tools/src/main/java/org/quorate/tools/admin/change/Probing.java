@@ -18,7 +18,17 @@ public record Probing(Paths paths) {
 
     /** Probes all services, and returns why that was not possible, if so. */
     public Optional<String> all() {
-        return Optional.of(give(ALL)).filter(ended -> ended.result() != ServiceResult.SUCCESS).map(RgReply.Ended::why);
+        return trouble(ALL);
+    }
+
+    /** Has the owners run the status checks, and returns why not all running services have passed, if so. */
+    public Optional<String> checkRunning() {
+        return trouble(new ServiceOrder.RunChecks());
+    }
+
+    private Optional<String> trouble(ServiceOrder order) {
+        return Optional.of(give(order)).filter(ended -> ended.result() != ServiceResult.SUCCESS)
+                .map(RgReply.Ended::why);
     }
 
     /** Probes all services before a change that may move any of them. */
@@ -53,7 +63,7 @@ public record Probing(Paths paths) {
                 : Effect.NONE.noting("Note: " + unseen);
     }
 
-    private RgReply.Ended give(ServiceOrder.Probe order) {
+    private RgReply.Ended give(ServiceOrder order) {
         try {
             return new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
         } catch (RefusedException tooOld) {

@@ -41,7 +41,7 @@ public final class CheckCommand implements Callable<Integer> {
     private int seconds;
 
     @Option(names = "--now",
-            description = "First have every member test fence devices and probe services; needs root.")
+            description = "First have every member test fence devices, and probe and check services; needs root.")
     private boolean now;
 
     @CommandLine.Mixin
@@ -57,14 +57,18 @@ public final class CheckCommand implements Callable<Integer> {
         }
         var untested = now ? testFencing(Paths.ofSystem()) : Map.<String, String>of();
         var unprobed = now ? new Probing(Paths.ofSystem()).all() : Optional.<String>empty();
+        // After the probes, since a service that was moved by hand has not failed.
+        var notPassed = now ? new Probing(Paths.ofSystem()).checkRunning()
+                .filter(why -> !unprobed.equals(Optional.of(why))) : Optional.<String>empty();
         if (whatIf.isAsked()) {
+            notPassed.ifPresent(why -> spec.commandLine().getErr().println("quorate check: " + why));
             unprobed.ifPresent(why -> spec.commandLine().getErr().println("quorate check: nothing was probed: " + why));
             untested.forEach((node, why) -> spec.commandLine().getErr().println("quorate check: " + node
                     + " has not tested the fence devices: " + why));
             return whatIf.run(spec.commandLine().getOut(), json, verbose, Duration.ofSeconds(seconds));
         }
         var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis())
-                .without(untested).unprobed(unprobed);
+                .without(untested).unprobed(unprobed).notPassed(notPassed);
         spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));
         spec.commandLine().getOut().flush();
         return report.exitStatus();

@@ -71,6 +71,10 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         return new HealthReport(status, health.unprobed(why), nowMs);
     }
 
+    HealthReport notPassed(Optional<String> why) {
+        return new HealthReport(status, health.notPassed(why), nowMs);
+    }
+
     private static HealthReport unread(String why, long nowMs) {
         return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
     }
