@@ -6,8 +6,8 @@ import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 
 /**
- * The form in which a record with marks travels between nodes. Its fields have RHCS's words, which release 0.4.0 shows
- * as they are. A further field, which that release ignores, has the record with its marks.
+ * The form in which a record with marks travels between nodes. Its fields have RHCS's words, and a further field has
+ * the record with its marks. Release 0.5.0 sends and expects this form.
  *
  * @param <T> the record
  */

@@ -36,6 +36,6 @@ public record ChangeRelay(Paths paths, StatusQueries.Peers peers) {
 
     private static InternalReply unknown(InternalRequest.ChangeQuery query) {
         return new InternalReply.ChangeState(new RgReply.Ended(ServiceResult.NO_NODE, 0,
-                query.node() + " does not answer, or has an older release"));
+                query.node() + " does not answer"));
     }
 }

@@ -55,7 +55,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
     private DraftTest probe(DraftProbe.Request request) {
         try {
             return new DraftTest(node, List.of(), "", new PredictorProcess(paths, PredictorProcess.PATIENT,
-                    AGENTS_LIMIT, Wording.QUORATE).probe(request), false);
+                    AGENTS_LIMIT, Wording.QUORATE).probe(request));
         } catch (IOException failed) {
             return DraftTest.none(node, "its probes have no result (" + failed.getMessage() + ")");
         }
@@ -74,7 +74,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 .collect(Collectors.toSet());
         return new DraftTest(node, faults(Inspection.of(draft, node, paths, programs).and(asked.draft().found()))
                 .map(one -> new DraftTest.Fault(one.service(), one.line(), one.blocksStart(), !known.contains(one)))
-                .toList(), asked.draft().untested(), List.of(), false, asked.remarks());
+                .toList(), asked.draft().untested(), List.of(), asked.remarks());
     }
 
     private Stream<DraftTest.Fault> faults(Inspection found) {

@@ -19,7 +19,6 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.MemberProbes;
@@ -204,8 +203,7 @@ public final class StatusQueries {
         try {
             return ((InternalReply.DraftTests) peers.ask(node, request, limit)).members();
         } catch (RefusedException refused) {
-            return List.of(refused.refused().code().equals(InternalProtocol.UNKNOWN.code())
-                    ? DraftTest.ofOldRelease(node) : DraftTest.none(node, refused.getMessage()));
+            return List.of(DraftTest.none(node, refused.getMessage()));
         }
     }
 

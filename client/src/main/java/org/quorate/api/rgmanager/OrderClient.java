@@ -62,7 +62,6 @@ public final class OrderClient {
 
     /**
      * Waits as {@link #awaitSettled} does, but only for some services, and until those that run have passed a check.
-     * A member of release 0.4.0 waits for all its services instead.
      *
      * @param age the time since the change began
      * @return also {@link ServiceResult#FAILURE}, with the agent's error, as soon as one of those services has failed

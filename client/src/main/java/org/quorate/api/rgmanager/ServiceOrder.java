@@ -96,8 +96,7 @@ public interface ServiceOrder {
     record ApplyUpdates(int node) implements ServiceOrder {}
 
     /**
-     * Has all members look for resources that the cluster has not started, and is answered when they have. The answer
-     * is a warning while a member has release 0.4.0.
+     * Has all members look for resources that the cluster has not started, and is answered when they have.
      *
      * @param services these and what depends on them; empty for all services
      * @param resuming whether the owners of paused services also look whether they still run them
@@ -144,7 +143,7 @@ public interface ServiceOrder {
 
     /**
      * Ends the rgmanagers of these nodes at one moment, so that none takes over a service of another. It is answered
-     * when they begin to stop their services. While a member has release 0.4.0, none ends, and the answer is a warning.
+     * when they begin to stop their services.
      *
      * @param nodes node ids
      */

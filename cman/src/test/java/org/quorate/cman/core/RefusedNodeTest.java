@@ -4,26 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
 import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEvent;
 
-/** A refused node of 0.3.0 counts itself as a member, and stores another record than the members do. */
+/** A refused node of 0.3.0 or 0.4.0 counts itself as a member, and stores another record than the members do. */
 class RefusedNodeTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
 
     private final SimulatedCluster cluster = new SimulatedCluster();
 
-    @Test
-    void neverHearsThatTheMembersHaveStoredTheirRecord() {
+    @ParameterizedTest
+    @ValueSource(ints = {NodeReport.FIRST_WITH_RECORDS, NodeReport.BEFORE_LAST_RELEASE})
+    void neverHearsThatTheMembersHaveStoredTheirRecord(int rules) {
         ALL.forEach(node -> start(node, NodeReport.RULES));
         cluster.view(ALL);
         cluster.settle();
         cluster.crash(3);
-        var old = start(3, NodeReport.FIRST_WITH_RECORDS);
+        var old = start(3, rules);
         old.standIn(false);
         cluster.told();
 

@@ -7,9 +7,8 @@ import java.util.stream.Stream;
  * The result of one member's readiness tests for a cluster.conf that is not in force.
  *
  * @param untested why some tests have no result; else empty
- * @param tooOld   whether the member runs release 0.4.0, which tests no draft
  */
-public record DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld,
+public record DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes,
         List<Remark> remarks) {
     /**
      * Something that the verdict would warn of.
@@ -29,8 +28,8 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
     public record Remark(String service, boolean restart, String text) {}
 
     /** A result without remarks. */
-    public DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes, boolean tooOld) {
-        this(node, faults, untested, probes, tooOld, List.of());
+    public DraftTest(String node, List<Fault> faults, String untested, List<DraftProbe> probes) {
+        this(node, faults, untested, probes, List.of());
     }
 
     public DraftTest {
@@ -43,17 +42,12 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
     public DraftTest and(DraftTest more) {
         return new DraftTest(node, Stream.concat(faults.stream(), more.faults.stream()).distinct().toList(),
                 untested.isEmpty() ? more.untested : untested,
-                Stream.concat(probes.stream(), more.probes.stream()).toList(), tooOld,
+                Stream.concat(probes.stream(), more.probes.stream()).toList(),
                 Stream.concat(remarks.stream(), more.remarks.stream()).distinct().toList());
     }
 
     /** A member that has tested nothing. */
     public static DraftTest none(String node, String why) {
-        return new DraftTest(node, List.of(), why, List.of(), false);
-    }
-
-    /** A member that does not know the request. */
-    public static DraftTest ofOldRelease(String node) {
-        return new DraftTest(node, List.of(), "", List.of(), true);
+        return new DraftTest(node, List.of(), why, List.of());
     }
 }

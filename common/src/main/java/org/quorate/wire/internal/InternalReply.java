@@ -37,7 +37,7 @@ public sealed interface InternalReply {
     /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
     record Untested(Map<String, String> why) implements InternalReply {}
 
-    /** The tests of a draft. A member of release 0.4.0 is left out. */
+    /** The tests of a draft. */
     record DraftTests(List<DraftTest> members) implements InternalReply {
         public DraftTests {
             members = List.copyOf(members);

@@ -8,7 +8,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 public record OrderFacts(List<PausedResource> pausedResources, List<Ban> bans, List<PendingUpdate> pendingUpdates,
         List<Abandoned> abandoned, List<Reserved> reserved) {
 
-    /** There are none, or rgmanager is of release 0.4.0. */
+    /** There are none, or rgmanager does not tell. */
     public static final OrderFacts NONE = new OrderFacts(List.of(), List.of(), List.of(), List.of(), List.of());
 
     public OrderFacts {

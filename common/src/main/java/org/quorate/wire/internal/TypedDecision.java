@@ -18,7 +18,7 @@ public record TypedDecision(long number, long when, int node, String what, Strin
         return new Decision(number, when, node, what, why, restarts);
     }
 
-    /** A manager of release 0.4.0 passes a decision on without its marks, and it is still the same one. */
+    /** A decision that release 0.4.0 has passed on lacks its marks. Managers keep that copy through later upgrades. */
     private Decision plain() {
         return new Decision(number, when, node, Wording.RHCS.text(what), Wording.RHCS.text(why), restarts);
     }

@@ -10,13 +10,11 @@ import org.quorate.wire.MalformedFrameException;
 /**
  * cmand's request for a {@link Pulse}. The thread of the daemon's core must answer it.
  *
- * @param silent    the other nodes on which the same daemon is silent
- * @param unwatched the members of release 0.4.0, whose cmand does not watch its daemons
+ * @param silent the other nodes on which the same daemon is silent
  */
-public record PulseQuestion(List<NodeId> silent, List<NodeId> unwatched) {
+public record PulseQuestion(List<NodeId> silent) {
     public PulseQuestion {
         silent = silent == null ? List.of() : List.copyOf(silent);
-        unwatched = unwatched == null ? List.of() : List.copyOf(unwatched);
     }
 
     /** The event that carries it. */

@@ -170,7 +170,7 @@ final class ScriptedCluster {
 
     /** What a node tells its cmand while another one's dlmd is silent. */
     Pulse.Waits waits(int node, int silent) {
-        return daemons.get(node).waits(new PulseQuestion(List.of(new NodeId(silent)), List.of()));
+        return daemons.get(node).waits(new PulseQuestion(List.of(new NodeId(silent))));
     }
 
     int locksOn(int node) {

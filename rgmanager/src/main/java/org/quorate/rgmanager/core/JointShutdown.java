@@ -37,8 +37,6 @@ final class JointShutdown {
             var request = requests.get(client);
             if (!context.quorate() || !context.members().takesPart() || context.ending()) {
                 answer(client, router.notReady());
-            } else if (context.agreed() && context.attributes().orders().hasFormerRelease()) {
-                answer(client, new RgReply.Ended(ServiceResult.WARNING, 0, "a member has release 0.4.0"));
             } else if (context.agreed() && request.sentIn() != context.members().epoch()) {
                 requests.put(client, new Request(request.nodes(), context.members().epoch()));
                 context.tell(new GroupMessage.ShutDown(request.nodes()));

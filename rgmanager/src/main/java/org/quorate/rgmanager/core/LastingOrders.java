@@ -81,7 +81,7 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
         String order = act.request() == ServiceRequest.FREEZE ? OrderNames.frozen(act.service())
                 : OrderNames.enabled(act.service());
         String value = act.request() == ServiceRequest.DISABLE ? OrderNames.NO : OrderNames.YES;
-        write(client, withWarning(ended), () -> {
+        write(client, ended, () -> {
             var values = new TreeMap<String, String>();
             if (withOrder) {
                 values.put(order, value);
@@ -91,13 +91,6 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
             }
             return writes.setting(values);
         });
-    }
-
-    /** The success of an order that should last, with a warning if it cannot yet. */
-    private RgReply.Ended withWarning(RgReply.Ended ended) {
-        return context.configuration().keepsOrders() || !context.attributes().orders().hasFormerRelease() ? ended
-                : new RgReply.Ended(ended.result(), ended.owner(), (ended.why().isEmpty() ? "" : ended.why() + "; ")
-                        + "the order outlasts a stop of all nodes only once none has release 0.4.0");
     }
 
     void copy(long client, ServiceName from, ServiceName to) {

@@ -1,8 +1,6 @@
 package org.quorate.rgmanager.core;
 
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -20,10 +18,6 @@ final class ManagerWaits {
     private final PeerCalls peerCalls;
     private final Workers workers;
     private final EpochSync sync;
-    /** The members whose cmand does not watch their manager, as of the last question. */
-    private List<NodeId> unwatched = List.of();
-    /** The id of the last probe of each node that has been in {@link #unwatched}. */
-    private final SortedMap<Integer, Long> probes = new TreeMap<>();
 
     ManagerWaits(CoreContext context, PeerCalls peerCalls, Workers workers, EpochSync sync) {
         this.context = context;
@@ -33,21 +27,10 @@ final class ManagerWaits {
     }
 
     Pulse.Waits answer(PulseQuestion question) {
-        unwatched = question.unwatched();
-        var missed = context.agreed() ? probes.keySet().stream().filter(this::owesAnswer).toList() : sync.missing();
+        var missed = context.agreed() ? List.<Integer>of() : sync.missing();
         return new Pulse.Waits(question.silent().stream().filter(node -> holdsUpAService(node.number())).toList(),
                 missed.stream().filter(node -> node != context.self()).map(NodeId::new).toList(),
                 workers.busy().stream().anyMatch(this::awaitsLock));
-    }
-
-    /** Asks the managers that nobody else watches for a sign of life. */
-    void probe() {
-        unwatched.stream().map(NodeId::number).filter(node -> context.agreed() && takesPart(node) && !owesAnswer(node))
-                .forEach(node -> probes.put(node, peerCalls.probe(node)));
-    }
-
-    private boolean owesAnswer(int node) {
-        return probes.containsKey(node) && peerCalls.isOpen(probes.get(node));
     }
 
     private boolean takesPart(int node) {

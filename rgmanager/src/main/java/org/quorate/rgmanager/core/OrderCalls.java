@@ -74,7 +74,7 @@ final class OrderCalls {
     /** The end of a node's pause does not end that of a service which has one of its own. */
     private void applyUpdates(PeerCalls.Key key, GroupMessage.Ask ask) {
         boolean here = ask.target() == 0 || ask.target() == context.self();
-        workers.services().stream().filter(service -> PeerCalls.isProbe(ask)
+        workers.services().stream().filter(service -> PeerCalls.namesNoService(ask)
                         ? here && !context.isFrozenByOrder(service) : service.equals(ask.service()))
                 .forEach(service -> workers.of(service).missedUpdate().order());
         if (ask.to() == context.self() && peerCalls.isNew(key)) {

@@ -13,7 +13,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 
-/** The orders that this member writes for all managers, in messages that release 0.4.0 applies and stores too. */
+/** The orders that this member writes for all managers. */
 final class OrderWrites {
     /** It ends no ban. Its answer shows that all before it was delivered, and any steward then stores what is new. */
     private static final OrderCall FLUSH = new OrderCall(OrderCall.Kind.END_BANS, 0);

@@ -147,12 +147,12 @@ final class Orders {
                 });
     }
 
-    /** A resource gets another path when one above it changes. Release 0.4.0 would not follow it there. */
+    /** A resource gets another path when one above it changes. */
     private Optional<String> newPlace(String path, ServiceConfiguration old) {
         return old.declared().stream().filter(service -> path.startsWith(service + "/"))
                 .flatMap(service -> context.configuration().root(service).stream()).flatMap(TreeNode::subtree)
                 .filter(use -> path.endsWith("/" + use.resource().fullName()) && !old.hasResource(use.path()))
-                .map(TreeNode::path).findFirst().filter(_ -> !table.orders().hasFormerRelease());
+                .map(TreeNode::path).findFirst();
     }
 
     private static boolean appliesTo(String name, ServiceConfiguration configuration) {

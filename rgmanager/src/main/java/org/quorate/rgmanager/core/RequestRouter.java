@@ -322,10 +322,6 @@ final class RequestRouter {
         if (ask.to() != context.self() || !peerCalls.isNew(key)) {
             return;
         }
-        if (PeerCalls.isProbe(ask)) {
-            peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, ""));
-            return;
-        }
         if (!ask.calls().isEmpty() || ask.decide() && context.isUnit(ask.service())) {
             replication.asked(key, ask);
             return;

@@ -269,7 +269,6 @@ public final class Services {
     }
 
     private void watch() {
-        waits.probe();
         probes.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();

@@ -77,7 +77,7 @@ final class Settling {
     /** A reply brings no work of its own: the manager that awaits it is busy until then. */
     void heard(GroupMessage message) {
         boolean idle = message instanceof GroupMessage.Reply || message instanceof GroupMessage.Decided
-                || message instanceof GroupMessage.Ask ask && PeerCalls.isProbe(ask)
+                || message instanceof GroupMessage.Ask ask && PeerCalls.namesNoService(ask)
                 && ask.orders().stream().allMatch(order -> order.kind() == OrderCall.Kind.CHECK_SETTLED);
         messages += idle ? 0 : 1;
     }

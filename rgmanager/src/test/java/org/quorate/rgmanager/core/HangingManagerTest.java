@@ -19,22 +19,6 @@ import org.quorate.wire.pulse.PulseQuestion;
 class HangingManagerTest {
     private static final ServiceName WEB = ServiceName.parse("web");
 
-    @ParameterizedTest(name = "watched by its cmand: {0}")
-    @ValueSource(booleans = {true, false})
-    void isProbedOnlyIfItsCmandDoesNotWatchIt(boolean watched) {
-        var cluster = new JobCluster(3, "", "", "");
-        var third = List.of(new NodeId(3));
-        var question = new PulseQuestion(third, watched ? List.of() : third);
-        var manager = cluster.world.node(1).manager.orElseThrow();
-        manager.waits(question);
-        cluster.pass(12);
-        assertThat(manager.waits(question)).isEqualTo(Pulse.Waits.NONE);
-
-        cluster.world.node(3).hangs = true;
-        cluster.pass(6);
-        assertThat(manager.waits(question)).isEqualTo(new Pulse.Waits(List.of(), question.unwatched(), false));
-    }
-
     @ParameterizedTest(name = "the owner has failed: {0}")
     @ValueSource(booleans = {true, false})
     void aMissingReportIsAwaitedOnlyForARecovery(boolean failed) {
@@ -55,7 +39,7 @@ class HangingManagerTest {
     }
 
     private static Pulse.Waits waits(World world, int node, int silent) {
-        return world.node(node).manager.orElseThrow().waits(new PulseQuestion(List.of(new NodeId(silent)), List.of()));
+        return world.node(node).manager.orElseThrow().waits(new PulseQuestion(List.of(new NodeId(silent))));
     }
 
     @ParameterizedTest(name = "{0}, central processing {1}, n{2} hangs")

@@ -153,23 +153,6 @@ class LastingOrdersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void besideTheLastReleaseAnOrderLastsOnceThatIsUpgraded(boolean upgraded) {
-        world.withoutProbes.addAll(List.of(1, 3));
-        world.membership.newEpoch();
-        cluster.pass(5);
-        assertThat(cluster.order(lasting(ServiceRequest.DISABLE, "web")).why()).contains("release 0.4.0");
-        assertThat(cluster.order(new ServiceOrder.ShutDown(List.of(1, 2))).result()).isEqualTo(ServiceResult.WARNING);
-
-        // An upgraded node that comes up first would keep the order for all.
-        world.withoutProbes.add(2);
-        world.withoutProbes.removeIf(_ -> upgraded);
-        cutPower();
-
-        assertState("web", upgraded ? "disabled" : "started");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"web", "db", "proxy", "manual"})
     void aServicesPauseOutlastsThatOfItsNode(String service) {
         give(new ServiceOrder.HandsOff(0));

@@ -51,7 +51,6 @@ class ApiPackagesTest {
                 .anyMatch(line -> line.startsWith(ClusterChange.class.getName() + ": CLASS_REMOVED"));
     }
 
-    /** 0.4.0 lacked it, so a comparison with that release would not miss it. */
     @Test
     void clusterChangeHasTheConstructorOfTheThirdRelease() throws Exception {
         var constructor = ClusterChange.class.getConstructor(Epoch.class, ClusterConfig.class, ClusterConfig.class);

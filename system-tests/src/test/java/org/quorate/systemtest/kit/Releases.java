@@ -17,8 +17,10 @@ public final class Releases {
     public static final String THIRD = "d4624bc0";
     /** The commit of 0.4.0. */
     public static final String FOURTH = "75eab6d6";
+    /** The commit of 0.5.0. */
+    public static final String FIFTH = "72189349";
     /** The last release, which today's build must stay compatible with. It moves at each release. */
-    public static final String LAST = FOURTH;
+    public static final String LAST = FIFTH;
 
     private static final int TOO_SHORT = 3;
 

@@ -19,7 +19,7 @@ import org.quorate.systemtest.kit.Releases;
 @Tag("release")
 class OldDaemonsTest {
     @ParameterizedTest(name = "{1}")
-    @CsvSource({Releases.SECOND + ", 0.2.0", Releases.THIRD + ", 0.3.0"})
+    @CsvSource({Releases.SECOND + ", 0.2.0", Releases.THIRD + ", 0.3.0", Releases.FOURTH + ", 0.4.0"})
     void packagesRefuseAndAnUnpackedArchiveStartsNoDaemon(String commit, String release, @TempDir Path folder)
             throws Exception {
         var hooks = Files.readString(Build.HOME.resolve("packaging/src/main/packages/hooks.sh"));

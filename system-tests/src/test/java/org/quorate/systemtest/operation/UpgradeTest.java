@@ -58,6 +58,12 @@ class UpgradeTest {
 
     @Test
     @Tag("release")
+    void upgradesTheFourthReleaseWithAStop() throws Exception {
+        upgradeWithAStop(Releases.FOURTH, "0.4.0");
+    }
+
+    @Test
+    @Tag("release")
     void upgradesTheThirdReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.THIRD, "0.3.0");
     }

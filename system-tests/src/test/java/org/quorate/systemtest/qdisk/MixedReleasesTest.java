@@ -77,18 +77,19 @@ class MixedReleasesTest {
     }
 
     @Test
-    void removesANeighbourOfTheLastReleaseWhoseManagerHangs() throws Exception {
+    void aHangingManagerOfTheLastReleaseKeepsNoServiceDown() throws Exception {
         cluster.install("");
         DiskCluster.use(network.c(), Releases.tree(Releases.LAST));
         cluster.boot(List.of(network.a(), network.b(), network.c()));
         cluster.place(network.a());
 
+        int starts = cluster.starts().size();
         network.c().signal("rgmanager", "STOP");
         network.a().begin("clusvcadm", "-r", "web", "-m", "10.77.0.3");
 
-        cluster.until("its fencing", () -> !cluster.fenced().isEmpty());
-        assertThat(network.a().logs()).contains("rgmanager on 10.77.0.3 has not answered");
-        cluster.until("the service", () -> cluster.runsService(network.a()) || cluster.runsService(network.b()));
+        cluster.until("its cmand's warning",
+                () -> network.a().logs().contains("rgmanager on 10.77.0.3 has not answered"));
+        cluster.until("the service's next start", () -> cluster.starts().size() > starts);
     }
 
     @Test
@@ -103,10 +104,10 @@ class MixedReleasesTest {
 
     @Test
     @Tag("release")
-    void staysOutOfAClusterWithTheThirdReleaseAndSaysWhy() throws Exception {
+    void staysOutOfAClusterWithTheFourthReleaseAndSaysWhy() throws Exception {
         cluster.install("");
         var old = List.of(network.a(), network.b());
-        DiskCluster.use(network.a(), Releases.tree(Releases.THIRD));
+        DiskCluster.use(network.a(), Releases.tree(Releases.FOURTH));
         DiskCluster.use(network.b(), Releases.tree(Releases.LAST));
         cluster.boot(old);
         var lostQuorum = inquorateEpochs(old);
@@ -114,7 +115,7 @@ class MixedReleasesTest {
 
         var start = DiskCluster.service(upgraded, "cman", "start");
 
-        String why = "10.77.0.1 runs release 0.3.0, which is too old";
+        String why = "10.77.0.1 runs release 0.4.0, which is too old";
         assertThat(start.status()).as("%s", start).isNotZero();
         assertThat(List.of(start.out() + start.err(), upgraded.logs(), upgraded.run("cman_tool", "status").err(),
                 upgraded.run("clustat").err(), upgraded.run("quorate", "check").out()))
@@ -146,6 +147,12 @@ class MixedReleasesTest {
     @Tag("release")
     void startsFromTheFilesOfTheThirdReleaseAndTurnsAwayAForgottenNode() throws Exception {
         startFromFilesAndTurnAway(Releases.THIRD, "0.3.0");
+    }
+
+    @Test
+    @Tag("release")
+    void startsFromTheFilesOfTheFourthReleaseAndTurnsAwayAForgottenNode() throws Exception {
+        startFromFilesAndTurnAway(Releases.FOURTH, "0.4.0");
     }
 
     private void startFromFilesAndTurnAway(String commit, String release) throws Exception {

@@ -15,7 +15,8 @@ record ScriptedCalls(Map<String, Output> outputs) {
     private static final List<String> CALLS = List.of("status", "check", "check --if-down node2,node3",
             "check --no-such-option", "history", "service why db", "service move db --dry-run",
             "service start no-such-service", "stop node2 node3 --dry-run", "config show", "config history", "agents",
-            "agents ip");
+            "agents ip", "status --full", "check --verbose", "config diff", "fence list", "postgres show db",
+            "node patch --reboot --dry-run", "drill --dry-run");
 
     /** Makes the calls on node1. */
     static ScriptedCalls on(Nodes nodes) {

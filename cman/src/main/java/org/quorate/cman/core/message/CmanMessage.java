@@ -89,7 +89,7 @@ public sealed interface CmanMessage {
         }
     }
 
-    /** A message about daemons that do not answer. Release 0.4.0 ignores it. */
+    /** A message about daemons that do not answer. */
     sealed interface OfSilence extends CmanMessage {}
 
     /** The silent daemons of the sender's node; repeated while there are any. */

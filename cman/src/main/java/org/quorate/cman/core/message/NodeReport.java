@@ -34,7 +34,7 @@ import org.quorate.cman.core.voting.VotingRecord;
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param standings      what it knows of failures
  * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, 3 in 0.3.0, 4 in 0.4.0,
- *                       or {@link #RULES}
+ *                       5 in 0.5.0, or {@link #RULES}
  * @param waitForAll     whether it started to be quorate only once all have been together
  * @param voting         its voting records, and what else the rules about them need
  */
@@ -64,9 +64,11 @@ public record NodeReport(
         VotingReport voting) {
 
     /** The rules of this release. */
-    public static final int RULES = 5;
-    /** The rules of release 0.4.0. They admit nodes of 0.3.0, and watch no local daemon. */
-    public static final int LAST_RELEASE = 4;
+    public static final int RULES = 6;
+    /** The rules of release 0.5.0. They differ from these only in admitting nodes of 0.4.0. */
+    public static final int LAST_RELEASE = 5;
+    /** The rules of release 0.4.0. */
+    public static final int BEFORE_LAST_RELEASE = 4;
     /** The rules of release 0.3.0, the first with voting records. */
     public static final int FIRST_WITH_RECORDS = 3;
 

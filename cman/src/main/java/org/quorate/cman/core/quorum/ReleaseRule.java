@@ -6,12 +6,12 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.VotingRecord;
 
 /**
- * The rule that a cluster spans only this release and the one before it. A node of 0.4.0 decides by the rules of
- * 0.3.0 when it meets that release. This release lacks those rules, so it must never install an epoch from such an
- * exchange: each side would come to another record.
+ * The rule that a cluster spans only this release and the one before it. A node of 0.5.0 admits one of 0.4.0, and
+ * this release does not. So it must never install an epoch from an exchange with both: each side would come to another
+ * record.
  *
  * <p>The older nodes admit a node of this release whatever it says. Its report gives it no votes by the rules of 0.2.0,
- * and it never tells a node of 0.3.0 that it has stored a record.
+ * and it never tells a node of 0.3.0 or 0.4.0 that it has stored a record.
  *
  * @param nodes all peers of one cluster in an exchange
  */
@@ -46,7 +46,7 @@ record ReleaseRule(List<NodeReport> nodes) {
      * cluster has left these behind. Old nodes that may run services give way only to members that act under one.
      */
     private boolean prevail(List<NodeReport> admitted, List<NodeReport> old) {
-        if (runs(NodeReport.FIRST_WITH_RECORDS) && runs(NodeReport.LAST_RELEASE)) {
+        if (runs(NodeReport.BEFORE_LAST_RELEASE) && runs(NodeReport.LAST_RELEASE)) {
             return false;
         }
         boolean idle = old.stream().noneMatch(node -> node.quorate() || node.stateful());
@@ -69,6 +69,7 @@ record ReleaseRule(List<NodeReport> nodes) {
         return switch (old.rules()) {
             case 0 -> "0.1.0";
             case NodeReport.FIRST_WITH_RECORDS -> "0.3.0";
+            case NodeReport.BEFORE_LAST_RELEASE -> "0.4.0";
             default -> "0.2.0";
         };
     }

@@ -15,7 +15,6 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Complaint;
-import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -36,8 +35,8 @@ import org.quorate.wire.pulse.WatchedDaemon;
  * Asks the daemons of this node for their pulse, and applies the {@link Ladder} to those that are silent. Nothing
  * crosses the network until one is. The other members then hear of it at each look, and say whether they wait for it.
  *
- * <p>A daemon of another node is judged here only if its local peer misses it and its own cmand says nothing. That
- * cmand may be of release 0.4.0, or the daemon may have a pulse and still not do its work.
+ * <p>A daemon of another node is judged here only if its local peer misses it and its own cmand says nothing. The
+ * daemon may have a pulse, and still not do its work.
  */
 public final class DaemonWatch {
     private final LocalMember me;
@@ -75,7 +74,7 @@ public final class DaemonWatch {
             effects.addAll(publish(board.of(me.self().peer()).stream()
                     .filter(one -> !isOwn(one) || one.daemon() != pulse.daemon()).toList(), now));
         }
-        board.members().stream().filter(one -> pulse.waits().awaited().contains(one.id()) && isWatched(one))
+        board.members().stream().filter(one -> pulse.waits().awaited().contains(one.id()))
                 .forEach(one -> effects.add(new SendTo(one.peer(), new CmanMessage.Awaits(pulse.daemon()))));
         return effects;
     }
@@ -118,10 +117,8 @@ public final class DaemonWatch {
     public List<MembershipEffect> look(boolean current, Moment now) {
         var effects = new ArrayList<>(List.of(nextLook(now)));
         board.expire(ladder().shortDeadline(RGMANAGER), now);
-        var unwatched = board.members().stream().filter(one -> !isWatched(one) && !one.id().equals(me.self().id()))
-                .map(NodeReport::id).toList();
         daemons.forEach((name, daemon) -> daemon.look(current, now).ifPresent(client -> effects.add(new TellClient(
-                client, new PulseQuestion(board.othersWithSilent(name), unwatched).event(me.self().id())))));
+                client, new PulseQuestion(board.othersWithSilent(name)).event(me.self().id())))));
         var found = Stream.concat(own(now), daemons.keySet().stream().flatMap(this::missedBy)).toList();
         effects.addAll(publish(found, now));
         found.forEach(one -> effects.addAll(isOwn(one) ? remedyHere(one, now) : remedyElsewhere(one, current, now)));
@@ -171,10 +168,9 @@ public final class DaemonWatch {
                         .anyMatch(one -> one.daemon() == name && one.node().equals(node.name())))
                 .forEach(node -> daemon.missed().remove(node.id()));
         return board.members().stream().filter(node -> daemon.missed().getOrDefault(node.id(), Duration.ZERO)
-                        .compareTo(isWatched(node) ? ladder().shortDeadline(RGMANAGER) : Ladder.WARNING) > 0)
+                        .compareTo(ladder().shortDeadline(RGMANAGER)) > 0)
                 .map(node -> ladder().judge(node.name(), new Ladder.Silence(name, daemon.missed().get(node.id()),
-                        !isWatched(node) && daemon.waits().awaited().contains(node.id()), Optional.empty(),
-                        Ladder.Restart.IMPOSSIBLE, removalOf(node.name(), name))));
+                        false, Optional.empty(), Ladder.Restart.IMPOSSIBLE, removalOf(node.name(), name))));
     }
 
     private boolean isAwaited(WatchedDaemon name, Moment now) {
@@ -231,10 +227,6 @@ public final class DaemonWatch {
 
     private boolean isOwn(SilentDaemon silent) {
         return silent.node().equals(me.self().name());
-    }
-
-    private static boolean isWatched(NodeReport member) {
-        return member.rules() > NodeReport.LAST_RELEASE;
     }
 
     private Ladder ladder() {

@@ -39,7 +39,7 @@ final class Exchange {
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
      *                orders to expect one vote, ^ took over alone, &lt;&lt; runs release 0.1.0, &lt; 0.2.0, ~ 0.3.0,
-     *                ? 0.4.0, % has met a node that had been quorate
+     *                &amp; 0.4.0, ? 0.5.0, % has met a node that had been quorate
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
@@ -114,6 +114,9 @@ final class Exchange {
         }
         if (member.contains("?")) {
             return NodeReport.LAST_RELEASE;
+        }
+        if (member.contains("&")) {
+            return NodeReport.BEFORE_LAST_RELEASE;
         }
         return member.contains("~") ? NodeReport.FIRST_WITH_RECORDS : NodeReport.RULES;
     }

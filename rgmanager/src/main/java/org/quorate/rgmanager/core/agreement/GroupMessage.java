@@ -55,7 +55,7 @@ public sealed interface GroupMessage {
      * @param rules    {@link #PROBES}; release 0.4.0 says 3, and ignores all orders beside a manager that says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
-     * @param failbacks what it remembers for the services of managers that have restarted; none from release 0.4.0
+     * @param failbacks what it remembers for the services of managers that have restarted
      */
     record Report(boolean fresh, SortedMap<Integer, Long> known, List<VersionedRecord> records,
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
@@ -106,7 +106,7 @@ public sealed interface GroupMessage {
             this(record, version, event, forChange, decided, Intent.RUN);
         }
 
-        /** The form in which it travels. As in release 0.4.0, the record of a failed start says started. */
+        /** The form in which it travels. Release 0.5.0 expects the record of a failed start to say started. */
         public Write asSent() {
             return failedStart ? failure(ServiceState.STARTED) : this;
         }
@@ -229,7 +229,7 @@ public sealed interface GroupMessage {
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}
 
-    /** The managers of these nodes are to end. Release 0.4.0 does not know this message. */
+    /** The managers of these nodes are to end. */
     record ShutDown(List<Integer> nodes) implements GroupMessage {
         public ShutDown {
             nodes = nodes == null ? List.of() : List.copyOf(nodes);

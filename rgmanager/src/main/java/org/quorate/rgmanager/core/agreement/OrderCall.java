@@ -9,12 +9,12 @@ import org.quorate.api.rgmanager.ServiceOrder;
  *
  * @param resource a path in the service's tree; empty if the kind has none
  * @param number   as the kind says
- * @param change   narrows a {@code CHECK_SETTLED} to one change; at most one, and release 0.4.0 ignores it
+ * @param change   narrows a {@code CHECK_SETTLED} to one change; at most one
  */
 public record OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change) {
     /**
      * Owners apply the updates that the service of the question has missed, or else those of its node. It travels as
-     * the restart of no resource that the sender asks of itself, because release 0.4.0 can read that, and ignores it.
+     * the restart of no resource that the sender asks of itself, which is the form that release 0.5.0 knows.
      */
     public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.RESTART, 0);
     /**

@@ -20,8 +20,6 @@ public final class OrderView {
     private final AttributeTable table;
     /** Whether the stored orders were given before all nodes stopped, and without {@code keep_orders}. */
     private boolean lapsed;
-    /** Whether a manager of the last agreement has release 0.4.0. It lets all orders lapse, so the others must too. */
-    private boolean formerRelease;
     /** The time by which bans end, in seconds since 1970; the same on all members that have heard the same. */
     private long time;
 
@@ -45,17 +43,9 @@ public final class OrderView {
         lapsed &= !value.name().equals(WITNESSES);
     }
 
-    public boolean hasFormerRelease() {
-        return formerRelease;
-    }
-
-    public void formerRelease(boolean isMember) {
-        formerRelease = isMember;
-    }
-
     /** Whether the stored value of an order has ended with a stop of all nodes. */
     public boolean hasLapsed(String name) {
-        return lapsed && (formerRelease || !lasts(name));
+        return lapsed && !lasts(name);
     }
 
     /** Only the orders that RHCS has need a mark, since they end there. */

@@ -132,7 +132,6 @@ public final class AttributeWrites {
      */
     boolean agreed(ReportExchange exchange) {
         var shown = table.missed().isEmpty() ? Optional.<StoredAttributes>empty() : Optional.of(table.toStore());
-        table.orders().formerRelease(!exchange.allProbe());
         table.agree(context.members().epoch(), exchange.attributes(), context.configuration().nodes().keySet(),
                 context.members()::startOf);
         storage.agreed();

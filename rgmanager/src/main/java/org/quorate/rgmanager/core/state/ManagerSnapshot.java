@@ -38,11 +38,6 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
     public static final ManagerSnapshot NONE = new ManagerSnapshot(List.of(), List.of(), List.of(), false, List.of(),
             List.of(), true, PlacementMemory.NONE, false, 0);
 
-    /** A manager of release 0.4.0 sends no memory. */
-    public ManagerSnapshot {
-        memory = memory == null ? PlacementMemory.NONE : memory;
-    }
-
     /** The state of a manager that agrees with the others. */
     public static ManagerSnapshot of(CoreContext context) {
         var joinings = context.members().managers();

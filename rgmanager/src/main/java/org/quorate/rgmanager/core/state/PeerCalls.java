@@ -25,7 +25,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 public final class PeerCalls {
     /** Answers that are kept for those who ask again. */
     private static final int REMEMBERED = 512;
-    /** No cluster.conf has it: every manager of every version says so at once. */
+    /** The service of a question that is about none. No cluster.conf has it. */
     private static final ServiceName NOBODYS = new ServiceName("question:does-anybody-hear-this");
 
     private final CoreContext context;
@@ -107,29 +107,14 @@ public final class PeerCalls {
         }
     }
 
-    /**
-     * Asks a question that every manager answers at once, unless it hangs.
-     *
-     * @return the id of the call
-     */
-    public long probe(int to) {
-        ask(to, ServiceRequest.STATUS_ELSEWHERE, NOBODYS, 0, false, "", _ -> { });
-        return last;
-    }
-
-    /** Whether a question is about no service, as one that only tests that this manager answers. */
-    public static boolean isProbe(GroupMessage.Ask ask) {
+    public static boolean namesNoService(GroupMessage.Ask ask) {
         return ask.service().equals(NOBODYS);
-    }
-
-    /** Whether the call with this id is still unanswered. */
-    public boolean isOpen(long id) {
-        return open.containsKey(id);
     }
 
     /** The members whose answer about a service is awaited. */
     public List<Integer> awaited() {
-        return open.values().stream().map(Open::ask).filter(ask -> !isProbe(ask)).map(GroupMessage.Ask::to).toList();
+        return open.values().stream().map(Open::ask).filter(ask -> !namesNoService(ask)).map(GroupMessage.Ask::to)
+                .toList();
     }
 
     private void askOrEnd(long id) {

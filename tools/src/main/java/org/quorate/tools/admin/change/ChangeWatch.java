@@ -40,7 +40,7 @@ record ChangeWatch(Paths paths, SettleWait settle, Touched touched, Moment began
             try {
                 return client.awaitChange(touched, began.until(Clock.MONOTONIC.now()), limit, waiting);
             } catch (RefusedException notRestarted) {
-                // The rgmanager of release 0.4.0 runs until its restart after the upgrade.
+                // An archive may have been unpacked over the daemons of 0.4.0, and commands must still stop those.
                 return client.awaitSettled(limit, waiting);
             }
         });

@@ -27,7 +27,7 @@ record DraftFaults(List<DraftTest> members) {
     static final DraftFaults NONE = new DraftFaults(List.of());
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** Has the members test a draft. The ccsd of release 0.4.0 cannot. */
+    /** Has the members test a draft. */
     static DraftFaults ask(Paths paths, byte[] draft, ClusterStatus status) throws IOException {
         var owners = status.services().stream()
                 .filter(one -> status.stateOf(one).equals("started") && !one.partial() && !one.frozen())
@@ -50,10 +50,9 @@ record DraftFaults(List<DraftTest> members) {
         return nodes;
     }
 
-    /** The findings about the new resources. Beside a member of release 0.4.0, rgmanager would not look for them. */
+    /** The findings about the new resources. */
     List<DraftProbe> probes() {
-        return members.stream().anyMatch(DraftTest::tooOld) ? List.of()
-                : members.stream().flatMap(member -> member.probes().stream()).toList();
+        return members.stream().flatMap(member -> member.probes().stream()).toList();
     }
 
     /** By service, the settings that only a restart applies. */
@@ -83,9 +82,7 @@ record DraftFaults(List<DraftTest> members) {
                 Collectors.mapping(DraftTest.Fault::line, Collectors.toCollection(LinkedHashSet::new))));
         var untested = members.stream().filter(member -> !member.untested().isEmpty())
                 .map(member -> member.node() + " has not tested the change: " + member.untested());
-        var tooOld = members.stream().filter(DraftTest::tooOld)
-                .map(member -> member.node() + " has an older release, which cannot test the change");
-        var warnings = Stream.concat(harmless.get(true).stream(), tooOld).map(line -> "Warning: " + line);
+        var warnings = harmless.get(true).stream().map(line -> "Warning: " + line);
         return new Effect(Stream.concat(warnings, remarks()).toList(),
                 List.of(), Stream.concat(harmless.get(false).stream(), untested).toList());
     }

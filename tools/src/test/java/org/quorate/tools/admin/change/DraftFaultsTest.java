@@ -7,7 +7,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
 
 class DraftFaultsTest {
@@ -22,23 +21,13 @@ class DraftFaultsTest {
     void aNewFaultNeedsForce(boolean blocks, boolean isNew, boolean disabled, boolean needsForce, String because) {
         var faults = new DraftFaults(List.of(DraftTest.none("n1", ""),
                 new DraftTest("n2", List.of(new DraftTest.Fault("service:web", "the fault", blocks, isNew)), "",
-                        List.of(), false)));
+                        List.of())));
 
         var effect = faults.effect(_ -> disabled);
 
         assertThat(effect.objections()).as(because).hasSize(needsForce ? 1 : 0);
         assertThat(effect.lines().contains("Warning: the fault")).isEqualTo(isNew);
         assertThat(faults.lacking()).isEqualTo(blocks ? Map.of("service:web", List.of("n2")) : Map.of());
-    }
-
-    @Test
-    void aMemberOfTheLastReleaseIsNamedAndHoldsUpNothing() {
-        var faults = new DraftFaults(List.of(DraftTest.ofOldRelease("n1"),
-                new DraftTest("n2", List.of(), "", List.of(new DraftProbe("n2", "vm:a", 0)), false)));
-
-        assertThat(faults.effect(_ -> false).objections()).isEmpty();
-        assertThat(faults.effect(_ -> false).notes()).singleElement().asString().contains("n1 has an older release");
-        assertThat(faults.probes()).isEmpty();
     }
 
     @Test
