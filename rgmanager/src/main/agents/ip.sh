@@ -228,6 +228,30 @@ announce_by_kernel() {
     [ "$before" = 1 ] || echo "$before" > "$switch"
 }
 
+# ---- Addresses that a node lives on ----
+
+# is_named: whether cluster.conf gives the address to a node, a fence device or the arbiter; rgmanager has resolved the
+# names. Sets whose, and side to "own" for an address of this node.
+is_named() {
+    [ -s "$records/essential/$wanted" ] && read -r side whose < "$records/essential/$wanted"
+}
+
+# is_primary: after a survey; sets whose. A service's address moves up when the interface loses its own, hence the mark.
+is_primary() {
+    [ -n "$primary" ] && [ ! -s "$records/ip-$wanted.held" ] && whose="this node's own address on $holder"
+}
+
+# mark_held: records that the address is a service's. It costs no process, and neither does emptying the mark.
+mark_held() {
+    [ ! -s "$records/ip-$wanted.held" ] || return 0
+    { [ -d "$records" ] || mkdir -p "$records"; } && echo "$address" > "$records/ip-$wanted.held"
+} 2> /dev/null
+
+# refuse_essential: ends the action if a node lives on the address. Wants a survey.
+refuse_essential() {
+    ! is_named && ! is_primary || leave_alone "$address is $whose"
+}
+
 # ---- Actions ----
 
 link_suffices() {
@@ -243,7 +267,12 @@ check_needs() {
     listing=$(ip addr show | grep -v -e ' secondary ' -e valid_lft) || cannot_tell
     read_listing
     device=${holder:-$device}
-    if [ -z "$device" ]; then
+    if is_named; then
+        # ccsd reports that by itself.
+        return 0
+    elif is_primary; then
+        report essential "ip \"$OCF_RESKEY_address\" has the primary address of $holder on $(uname -n)"
+    elif [ -z "$device" ]; then
         report network "no interface that is up is in the network of $address"
     elif ! link_suffices "$device" 2> /dev/null; then
         report network "$device, the interface for $address, is down or has no carrier"
@@ -253,7 +282,9 @@ check_needs() {
 start() {
     equipped || return "$OCF_ERR_INSTALLED"
     survey || return "$OCF_ERR_GENERIC"
+    refuse_essential
     if [ -n "$holder" ]; then
+        mark_held
         link_suffices "$holder" || return "$OCF_ERR_GENERIC"
         ocf_log info "$address is already on $holder"
         return "$OCF_SUCCESS"
@@ -264,6 +295,7 @@ start() {
     fi
     link_suffices "$device" || return "$OCF_ERR_GENERIC"
     taken && return "$OCF_ERR_GENERIC"
+    mark_held
     add && await_usable || return "$OCF_ERR_GENERIC"
     ocf_log info "added $address/${prefix:-$length} to $device"
     announce
@@ -353,6 +385,11 @@ stop() {
     for attempt in 1 2 3; do
         survey || return "$OCF_ERR_GENERIC"
         [ -n "$holder" ] || break
+        # Only the cluster can have put the address of another machine here, and it must come off again.
+        if is_primary || { is_named && [ "$side" = own ]; }; then
+            is_named
+            leave_alone "$address is $whose" "$OCF_SUCCESS"
+        fi
         remove && removed=yes && ocf_log info "removed $address/$held from $holder"
     done
     if [ -n "$holder" ]; then
@@ -363,6 +400,7 @@ stop() {
             return "$OCF_ERR_GENERIC"
         fi
     fi
+    [ ! -s "$records/ip-$wanted.held" ] || true > "$records/ip-$wanted.held"
     if [ $removed = yes ] && is_number "${OCF_RESKEY_sleeptime:-}" && [ "$OCF_RESKEY_sleeptime" -gt 0 ]; then
         sleep "$OCF_RESKEY_sleeptime"
     fi
@@ -372,10 +410,13 @@ stop() {
 status() {
     equipped || return "$OCF_ERR_INSTALLED"
     survey || return "$OCF_ERR_GENERIC"
+    refuse_essential
     if [ -z "$holder" ]; then
         ocf_log err "$address is not on any interface"
         return "$OCF_NOT_RUNNING"
     fi
+    # An earlier release may have added it. A probe changes nothing.
+    [ "${1:-}" = probing ] || mark_held
     case $holder_state in
         *' dadfailed '*)
             ocf_log err "$address on $holder is a duplicate"
@@ -411,6 +452,7 @@ probe() {
     found=$(ip -o -"$number" addr show to "$address") || return "$OCF_ERR_GENERIC"
     [ -n "$found" ] || return "$OCF_NOT_RUNNING"
     survey || return "$OCF_ERR_GENERIC"
+    ! is_named && ! is_primary || return "$OCF_NOT_RUNNING"
     uses=''
     while read -r _ link _ written _; do
         [ "$link" = lo ] && hides_loopback || uses="${uses:+$uses, and }$written is on $link"
@@ -418,7 +460,8 @@ probe() {
 $found
 FOUND
     [ -n "$uses" ] || return "$OCF_NOT_RUNNING"
-    [ "${uses#*/}" = "${prefix:-$length} is on $device" ] && status 2> /dev/null || seen "$PROBE_MISPLACED" "$uses"
+    [ "${uses#*/}" = "${prefix:-$length} is on $device" ] && status probing 2> /dev/null ||
+        seen "$PROBE_MISPLACED" "$uses"
     seen "$OCF_SUCCESS" "$uses"
 }
 

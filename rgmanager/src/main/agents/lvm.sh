@@ -405,6 +405,19 @@ probe() {
     used "$PROBE_MISPLACED" "$what is active, but not tagged for this node"
 }
 
+# refuse_system_group ACTION: ends the action if a volume of the group holds a system directory.
+refuse_system_group() {
+    [ -n "${OCF_RESKEY_vg_name:-}" ] && [ -d "/dev/$OCF_RESKEY_vg_name" ] || return 0
+    while read -r source place _; do
+        is_system_directory "$place" || continue
+        for mapped in "/dev/$OCF_RESKEY_vg_name"/*; do
+            # shellcheck disable=SC3013 # POSIX has -ef since 2024, and dash for much longer
+            [ ! "$mapped" -ef "$source" ] || end_essential "$OCF_RESKEY_vg_name holds $place of this node" "$1"
+        done
+    done < /proc/self/mounts
+}
+
+refuse_system_group "${1:-}"
 name_record "lvm:${OCF_RESKEY_vg_name:-}/${OCF_RESKEY_lv_name:-}"
 case ${1:-} in
     stop) watched 30 prepared stop ;;

@@ -332,6 +332,10 @@ probe() {
     seen "$OCF_SUCCESS" "$unit is $active"
 }
 
+case $unit in
+    *.service | *.socket | *.target | *.timer) refuse_system_program "${unit%.*}" "${1:-}" ;;
+    *) refuse_system_program "$unit" "${1:-}" ;;
+esac
 command -v systemctl > /dev/null || case ${1:-} in
     probe) exit "$OCF_NOT_RUNNING" ;;
     ready) lacks 'program systemctl' || exit "$OCF_ERR_INSTALLED" ;;

@@ -19,6 +19,7 @@ import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.NodeConfig;
+import org.quorate.essential.EssentialsSurvey;
 import org.quorate.health.Withheld;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
@@ -47,6 +48,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private final RingInUse ring;
     private final NextQuorum votes;
     private final List<UpdateCheck> checks;
+    private final EssentialsSurvey essentials;
 
     LocalRequests(CcsdLoop loop, String node, ConfigStore store, VersionHistory history, PeerClient peers,
             RingInUse ring, NextQuorum votes, List<UpdateCheck> checks) {
@@ -58,6 +60,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         this.store = store;
         this.history = history;
         this.peers = peers;
+        essentials = EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT);
     }
 
     @Override
@@ -74,7 +77,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.Reload(var wanted) -> reload(session, id, wanted);
             case CcsRequest.Rehearse(var bytes) -> {
                 try {
-                    loop.ask(session, id, given(session, Document.proposed(bytes, "cluster.conf"), "", ""), true);
+                    loop.ask(session, id, given(session, proposed(bytes), "", ""), true);
                 } catch (UnusableException faults) {
                     session.refuse(id, new Refused("EINVAL", faults.getMessage()));
                 }
@@ -198,7 +201,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             return;
         }
         try {
-            var next = Document.proposed(update.document(), "cluster.conf");
+            var next = proposed(update.document());
             var epoch = loop.view().epoch();
             var now = loop.active().document().config();
             var dangers = new ArrayList<String>();
@@ -214,6 +217,12 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         } catch (UnusableException faults) {
             session.refuse(id, new Refused("EINVAL", faults.getMessage()));
         }
+    }
+
+    private Document proposed(byte[] bytes) throws UnusableException {
+        var next = Document.proposed(bytes, "cluster.conf");
+        next.requireNoNewEssential(loop.active().document(), essentials, "cluster.conf");
+        return next;
     }
 
     private Given given(Session<CcsReply, CcsEvent> session, Document document, String login, String how) {

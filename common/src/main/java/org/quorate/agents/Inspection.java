@@ -12,21 +12,24 @@ import org.quorate.api.ccs.NodeReadiness.Finding;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.essential.Essentials;
+import org.quorate.essential.EssentialsSurvey;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.Obstacle;
 
 /**
  * The result of comparing this machine's files with cluster.conf.
  *
- * @param lacks     what the services miss that may run here
- * @param atBoot    the files by which a part of any service starts at boot
- * @param fencing   the devices of other nodes whose agents are missing
- * @param obstacles what else would fail in the start of a service that may run here
+ * @param lacks      what the services miss that may run here
+ * @param atBoot     the files by which a part of any service starts at boot
+ * @param fencing    the devices of other nodes whose agents are missing
+ * @param obstacles  what else would fail in the start of a service that may run here
+ * @param essentials the resources that name what a node lives on, each with whose that is
  */
 public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceReply.FailedCheck> fencing,
-        List<Obstacle> obstacles) {
+        List<Obstacle> obstacles, List<Finding> essentials) {
     /** Nothing was found. */
-    public static final Inspection NONE = new Inspection(List.of(), List.of(), List.of(), List.of());
+    public static final Inspection NONE = new Inspection(List.of(), List.of(), List.of(), List.of(), List.of());
 
     /** Looks at the files, and so hangs with a file system that has one of them. */
     public static Inspection of(ClusterConfig config, String node, Paths paths, MissingPrograms programs)
@@ -41,8 +44,10 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
         var index = new RmIndex(config.root().child("rm").orElse(config.root()));
         for (var service : ServiceSettings.allOf(config.root()).values()) {
             var parts = index.parts(service.use());
-            parts.stream().flatMap(part -> boot.starter(part).stream()).distinct()
-                    .forEach(file -> atBoot.add(new Finding(service.name(), file.toString())));
+            // The cluster's own units and the system's mounts do start at boot, and must not be disabled.
+            parts.stream().flatMap(part -> boot.starter(part)
+                            .filter(_ -> Essentials.BY_NAME.among(EssentialsSurvey.claims(part)).isEmpty()).stream())
+                    .distinct().forEach(file -> atBoot.add(new Finding(service.name(), file.toString())));
             if (index.runsOn(Optional.of(node), service.definition())) {
                 var missing = new LinkedHashSet<>(programs.ofService(parts, mounts, known, false).keySet());
                 for (var part : parts) {
@@ -53,13 +58,19 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
                 obstacles.addAll(MissingPrograms.obstacles(service.name(), parts, mounts));
             }
         }
-        return new Inspection(lacks, atBoot, withoutAgents(config, node, programs), obstacles);
+        return new Inspection(lacks, atBoot, withoutAgents(config, node, programs), obstacles, List.of());
+    }
+
+    /** Looks only for resources that name what a node lives on. */
+    public static Inspection ofEssentials(ClusterConfig config, EssentialsSurvey survey) {
+        return new Inspection(List.of(), List.of(), List.of(), List.of(),
+                EssentialFindings.byService(config.root(), survey));
     }
 
     /** The findings of both. */
     public Inspection and(Inspection other) {
         return new Inspection(both(lacks, other.lacks), both(atBoot, other.atBoot), both(fencing, other.fencing),
-                both(obstacles, other.obstacles));
+                both(obstacles, other.obstacles), both(essentials, other.essentials));
     }
 
     private static <T> List<T> both(List<T> first, List<T> second) {

@@ -15,7 +15,8 @@ import org.quorate.wire.internal.MemberProbes;
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
         List<ClusterStatus.Service> services) {
     Stream<HealthProblem> all() {
-        return Stream.of(unchecked(), releases(), untestable(), platforms(), probes.stream().flatMap(this::obstacles),
+        return Stream.of(unchecked(), releases(), untestable(), platforms(), essentials(),
+                probes.stream().flatMap(this::obstacles),
                 reports.stream().flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))))
                 .flatMap(some -> some);
     }
@@ -27,6 +28,13 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                 .map(one -> (one.service().isEmpty() ? ProblemKind.of(one.kind()).ofNode(member.node())
                         : ProblemKind.of(one.kind()).ofService(one.service(), member.node()))
                         .because(one.why()).seenBy(member.node()));
+    }
+
+    /** One problem for each service, although most of these findings come from every member. */
+    private Stream<HealthProblem> essentials() {
+        return byService(probes.stream().flatMap(member -> member.essentials().stream()).distinct().toList())
+                .entrySet().stream()
+                .map(one -> ProblemKind.ESSENTIAL_RESOURCE.ofService(one.getKey()).because(one.getValue()));
     }
 
     private List<HealthProblem> of(NodeReadiness report) {

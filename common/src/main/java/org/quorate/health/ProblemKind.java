@@ -104,6 +104,8 @@ public enum ProblemKind {
                     + " --now."),
     FENCE_SETTINGS(Severity.WARNING, "The fence settings have a mistake",
             "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
+    ESSENTIAL_RESOURCE(Severity.WARNING, "A resource of {0} names something that a node lives on",
+            "The cluster leaves that resource alone, so it does not fail over. Correct or remove it in cluster.conf."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
             "Remove the cause. quorate service clear {0} {1} --keep-bans starts it at once.",
             "service clear {0} {1} --keep-bans"),

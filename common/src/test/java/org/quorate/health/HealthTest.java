@@ -85,6 +85,7 @@ class HealthTest {
             warning  | n2 fails WATCHDOG, n3 fails KEY, alone               | watchdog-fails key-unusable
             warning  | n2 fails SCRIPT                                      | script-unusable
             warning  | hands off 1, hands off 3                             | hands-off hands-off
+            warning  | essential ip                                         | essential-resource
             warning  | n3 fails NETWORK                                     | no-network
             well     | web disabled, n2 fails SCRIPT                        |
             warning  | n3 fails KEY, n3 offline                             | node-absent no-spare-vote

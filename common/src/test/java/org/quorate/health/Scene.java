@@ -113,7 +113,8 @@ final class Scene {
                         ? WEB.text() : "", "tried")).toList(), 0,
                 after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")),
                 after(node + " has the setting ").toList(), "", List.of(),
-                after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList());
+                after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList(),
+                after("essential ").map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList());
     }
 
     /** The kind that rgmanager gives a decision with these words. */

@@ -19,8 +19,10 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
+import org.quorate.essential.EssentialsSurvey;
 import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
+import org.quorate.rgmanager.agent.EssentialsGuard;
 import org.quorate.rgmanager.check.NodeChecks;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
@@ -49,6 +51,7 @@ public final class Rgmanager {
 
     private final Context context;
     private final ConfigurationSource source;
+    private volatile Optional<EssentialsGuard> guard = Optional.empty();
     private final LogSettingsFile logSheet;
     private final AtomicReference<ServicesLoop> loop = new AtomicReference<>();
 
@@ -92,14 +95,18 @@ public final class Rgmanager {
             var active = new ActiveMark(context.paths());
             boolean cleanAll = active.set(left) && !options.noInit();
             var fenced = new FencedLink(context.paths());
-            var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder());
+            String node = cman.status().nodeName();
+            guard = Optional.of(new EssentialsGuard(node, EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT),
+                    context.paths().runFolder(), last.root()));
+            guard.filter(_ -> !last.equals(cluster)).ifPresent(one -> one.use(cluster.root()));
+            var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder(), guard);
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
             links.get().use(cluster);
             var attributes = AttributeFile.of(context.paths(), cluster.name());
-            var proofs = new ServiceProofs(new ProofFiles(context.paths()), cman.status().nodeName(), source::of);
+            var proofs = new ServiceProofs(new ProofFiles(context.paths()), node, source::of);
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
                     attributes, this::withCommands, active, source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
@@ -125,6 +132,7 @@ public final class Rgmanager {
                 commands.close();
                 checks.close();
                 agents.close();
+                guard.ifPresent(EssentialsGuard::close);
                 processes.close();
                 scripts.close();
                 links.ifPresent(LinkWatch::close);
@@ -271,6 +279,7 @@ public final class Rgmanager {
                 context.stop(ExitStatus.OK, "version " + version + " of cluster.conf disables rgmanager");
                 return;
             }
+            guard.ifPresent(one -> one.use(cluster.root()));
             tell(new ServicesEvent.Configured(source.services(cluster)));
         } catch (IOException useless) {
             LOG.error("cannot apply version {} of cluster.conf: {}", version, useless.getMessage());

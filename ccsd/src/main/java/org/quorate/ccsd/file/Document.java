@@ -4,7 +4,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.agents.EssentialFindings;
 import org.quorate.api.ccs.Change;
 import org.quorate.ccsd.core.Candidate;
 import org.quorate.config.ClusterConfig;
@@ -13,6 +15,7 @@ import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.XmlDeclaration;
+import org.quorate.essential.EssentialsSurvey;
 
 /**
  * A cluster.conf that was found usable.
@@ -62,6 +65,12 @@ public record Document(byte[] bytes, ClusterConfig config, Candidate candidate) 
     /** Refuses this document if the validator finds an error in it that the earlier one did not have. */
     public void requireNoErrorsBeyond(Document earlier, String name) throws UnusableException {
         refuse(Problem.added(errors(earlier.bytes), errors(bytes)), name);
+    }
+
+    /** Refuses this document if it brings a resource that names what a node lives on. */
+    public void requireNoNewEssential(Document active, EssentialsSurvey survey, String name) throws UnusableException {
+        refuse(EssentialFindings.problems(config.root(), () -> Optional.of(active.config.root()), survey).stream()
+                .filter(Problem::isError).toList(), name);
     }
 
     private static List<Problem> errors(byte[] bytes) {

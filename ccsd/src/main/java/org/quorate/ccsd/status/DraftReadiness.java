@@ -15,6 +15,7 @@ import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.essential.EssentialsSurvey;
 import org.quorate.system.Paths;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.internal.DraftProbe;
@@ -70,11 +71,17 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
 
     private DraftTest compare(ClusterConfig active, ClusterConfig draft) throws IOException, InterruptedException {
         var asked = agents.ofDraft(active.root(), draft.root(), AGENTS_LIMIT);
-        var known = faults(Inspection.of(active, node, paths, programs).and(asked.active().found()))
-                .collect(Collectors.toSet());
-        return new DraftTest(node, faults(Inspection.of(draft, node, paths, programs).and(asked.draft().found()))
-                .map(one -> new DraftTest.Fault(one.service(), one.line(), one.blocksStart(), !known.contains(one)))
-                .toList(), asked.draft().untested(), List.of(), asked.remarks());
+        var survey = EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT);
+        // The draft comes first, so that a late answer of the name server cannot make an old mistake look new.
+        var found = faults(inspect(draft, survey).and(asked.draft().found())).toList();
+        var known = faults(inspect(active, survey).and(asked.active().found())).collect(Collectors.toSet());
+        return new DraftTest(node, found.stream().map(one -> new DraftTest.Fault(one.service(), one.line(),
+                one.blocksStart(), !known.contains(one), one.essential())).toList(), asked.draft().untested(),
+                List.of(), asked.remarks());
+    }
+
+    private Inspection inspect(ClusterConfig config, EssentialsSurvey survey) throws IOException {
+        return Inspection.of(config, node, paths, programs).and(Inspection.ofEssentials(config, survey));
     }
 
     private Stream<DraftTest.Fault> faults(Inspection found) {
@@ -83,6 +90,9 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 found.obstacles().stream().map(one -> fault(one.service(), "on " + node + ", " + one.why(), true)),
                 found.atBoot().stream().map(one -> fault(one.service(), "a part of " + one.service()
                         + " starts at boot on " + node + ", by " + one.what(), false)),
+                // Without the service, so that renaming it does not make the mistake new.
+                found.essentials().stream().map(one -> new DraftTest.Fault("", "on " + node + ", " + one.what(), false,
+                        false, true)),
                 found.fencing().stream().map(one -> fault("", one.why(), false))).flatMap(some -> some).distinct();
     }
 

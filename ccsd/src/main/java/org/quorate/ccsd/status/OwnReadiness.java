@@ -25,6 +25,7 @@ import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.network.AltName;
+import org.quorate.essential.EssentialsSurvey;
 import org.quorate.proof.ProofFiles;
 import org.quorate.system.Boot;
 import org.quorate.system.Paths;
@@ -48,11 +49,14 @@ final class OwnReadiness {
     static final Duration FENCE_TEST_LIMIT = Duration.ofMinutes(10);
     /** For asking all resource agents afresh. */
     private static final Duration AGENTS_LIMIT = Duration.ofSeconds(25);
+    /** A status must not wait for the name server. A late answer counts in the next report. */
+    private static final Duration LOOKUP_LIMIT = Duration.ofMillis(100);
 
     private final Paths paths;
     private final String node;
     private final MissingPrograms programs;
     private final AgentReadiness agents;
+    private final EssentialsSurvey essentials;
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
@@ -68,6 +72,7 @@ final class OwnReadiness {
         this.keyProblem = keyProblem;
         programs = MissingPrograms.of(paths);
         agents = new AgentReadiness(paths, node);
+        essentials = EssentialsSurvey.ofNode(node, LOOKUP_LIMIT);
     }
 
     void prepare(ClusterConfig config) {
@@ -116,7 +121,7 @@ final class OwnReadiness {
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
-                tested.untestable(), platform, boot, proofs, tested.passed());
+                tested.untestable(), platform, boot, proofs, tested.passed(), found.essentials());
     }
 
     /** Has this node's fenced test all devices; says why it did not. */
@@ -141,7 +146,7 @@ final class OwnReadiness {
     }
 
     private Inspection tryFiles(ClusterConfig config) throws IOException {
-        var found = Inspection.of(config, node, paths, programs);
+        var found = Inspection.of(config, node, paths, programs).and(Inspection.ofEssentials(config, essentials));
         platform = new PlatformFaults(paths).all(config.nodes().stream().flatMap(one ->
                 Stream.concat(Stream.of(one.name()), one.altName().map(AltName::name).stream())).toList());
         proofs = new ProofFiles(paths).validFor(config);
@@ -149,7 +154,7 @@ final class OwnReadiness {
         var obstacles = new ArrayList<>(found.obstacles());
         StateProbe.of(paths.stateFolder()).ifPresent(obstacles::add);
         keyProblem.get().ifPresent(why -> obstacles.add(Obstacle.ofNode(Obstacle.Kind.KEY, why)));
-        return new Inspection(found.lacks(), found.atBoot(), found.fencing(), obstacles);
+        return new Inspection(found.lacks(), found.atBoot(), found.fencing(), obstacles, found.essentials());
     }
 
     private InternalClient internal(String daemon) {

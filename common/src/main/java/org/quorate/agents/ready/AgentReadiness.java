@@ -141,12 +141,14 @@ public final class AgentReadiness {
         var lacks = new LinkedHashSet<Finding>();
         var atBoot = new LinkedHashSet<Finding>();
         var obstacles = new LinkedHashSet<Obstacle>();
+        var essentials = new LinkedHashSet<Finding>();
         var untested = new ArrayList<String>();
         for (var use : plan.uses()) {
             var answer = answers.answer(use.question());
             answer.findings("boot").forEach(file -> atBoot.add(new Finding(use.service(), file)));
             if (use.mayRunHere()) {
                 answer.findings("lacks").forEach(what -> lacks.add(new Finding(use.service(), what)));
+                answer.findings("essential").forEach(what -> essentials.add(new Finding(use.service(), what)));
                 answer.findings("network")
                         .forEach(why -> obstacles.add(new Obstacle(Obstacle.Kind.NETWORK, use.service(), why)));
             }
@@ -155,7 +157,7 @@ public final class AgentReadiness {
             }
         }
         String others = untested.size() > 1 ? "; " + untested.size() + " resources are untested in all" : "";
-        return new Report(new Inspection(List.copyOf(lacks), List.copyOf(atBoot), List.of(), List.copyOf(obstacles)),
-                untested.isEmpty() ? "" : untested.getFirst() + others);
+        return new Report(new Inspection(List.copyOf(lacks), List.copyOf(atBoot), List.of(), List.copyOf(obstacles),
+                List.copyOf(essentials)), untested.isEmpty() ? "" : untested.getFirst() + others);
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Answer(List<String> lines, String untested) {
     static final Answer READY = new Answer(List.of(), "");
 
-    private static final Pattern FINDING = Pattern.compile("(lacks|network|boot) .+");
+    private static final Pattern FINDING = Pattern.compile("(lacks|network|boot|essential) .+");
     /** What new values would mean to the running resource. */
     private static final Pattern REMARK = Pattern.compile("(restart|note) .+");
     private static final int MOST_LINES = 10;

@@ -51,7 +51,8 @@ public record LocalHost(String name, List<Address> addresses, Resolver resolver)
         return new LocalHost(Files.readString(NODENAME).strip(), addresses, LocalHost::resolve);
     }
 
-    private static List<InetAddress> resolve(String name) {
+    /** The {@link Resolver} of this machine. */
+    public static List<InetAddress> resolve(String name) {
         try {
             return List.of(InetAddress.getAllByName(name));
         } catch (UnknownHostException unknown) {

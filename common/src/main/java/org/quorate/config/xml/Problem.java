@@ -21,7 +21,7 @@ public record Problem(Location at, Severity severity, String what, String remedy
     /** The warnings about files that do what their authors mean. */
     private static final Set<String> ADVICE = Set.of("legacy", "deprecated", "internal", "many-nodes", "many-services",
             "votes-zero", "two-node-expected-missing", "fencedevice-name", "qdisk-absent", "qdisk-no-heuristic",
-            "ocf-pacemaker", "ocf-roles", "ocf-unique");
+            "ocf-pacemaker", "ocf-roles", "ocf-unique", "ssh-resource");
 
     /** Whether a file with such a finding can be used. */
     public enum Severity {

@@ -81,8 +81,9 @@ final class ReadinessReader {
     }
 
     private static boolean isClean(MemberProbes one) {
-        return one.obstacles().isEmpty() && one.platform().isEmpty() && one.readiness().equals(
-                new NodeReadiness(one.node(), "", one.readiness().release(), "", null, null, null, null, null));
+        return one.obstacles().isEmpty() && one.platform().isEmpty() && one.essentials().isEmpty()
+                && one.readiness().equals(new NodeReadiness(one.node(), "", one.readiness().release(), "",
+                        null, null, null, null, null));
     }
 
     private List<MemberProbes> ask(CmanReply.Status status) {

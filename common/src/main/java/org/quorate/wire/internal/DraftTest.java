@@ -17,8 +17,14 @@ public record DraftTest(String node, List<Fault> faults, String untested, List<D
      * @param line        for people; it names the node
      * @param blocksStart whether the service could not start on this node
      * @param isNew       whether the active cluster.conf does not have this fault
+     * @param essential   whether a resource names what a node lives on; no option lets a new one of these pass
      */
-    public record Fault(String service, String line, boolean blocksStart, boolean isNew) {}
+    public record Fault(String service, String line, boolean blocksStart, boolean isNew, boolean essential) {
+        /** Any other fault. */
+        public Fault(String service, String line, boolean blocksStart, boolean isNew) {
+            this(service, line, blocksStart, isNew, false);
+        }
+    }
 
     /**
      * An agent's word on what new values mean to its running resource.

@@ -13,10 +13,11 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param boot              differs after each reboot; empty if the member has not told its proofs
  * @param proofs            those that it has witnessed
  * @param passedTests       its latest tests of fence devices, if they have passed
+ * @param essentials        the resources that name what a node lives on, by service
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
-        List<PassedTest> passedTests) {
+        List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -27,12 +28,13 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         boot = boot == null ? "" : boot;
         proofs = proofs == null ? List.of() : proofs;
         passedTests = passedTests == null ? List.of() : passedTests;
+        essentials = essentials == null ? List.of() : essentials;
     }
 
     /** A member that has not told its proofs. */
     public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
             Map<String, String> untestable, List<String> platform) {
-        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of());
+        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of(), List.of());
     }
 
     /** A member of which no more is known, because it does not answer. */
@@ -47,6 +49,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
 
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
-        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests);
+        return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
+                essentials);
     }
 }

@@ -104,7 +104,7 @@ public final class NodeAgents {
                 .limit(1).map(device -> new Finding(device.at().line(), device.at().column(), "notice",
                         "cluster.conf holds a password", "use password_script, or give the file mode 0600",
                         "password-in-file"));
-        return Stream.concat(Finding.of(FileFindings.of(file, paths, fence)).stream(), advice).toList();
+        return Stream.concat(Finding.of(FileFindings.ofUpdate(file, paths, fence)).stream(), advice).toList();
     }
 
     /** Runs the agent's status action, or monitor if no node uses the device. Nothing is switched. */

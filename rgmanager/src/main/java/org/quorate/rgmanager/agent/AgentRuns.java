@@ -36,6 +36,7 @@ public final class AgentRuns implements AutoCloseable {
 
     private final Path folder;
     private final OutputFiles output;
+    private final Optional<EssentialsGuard> guard;
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
@@ -47,7 +48,13 @@ public final class AgentRuns implements AutoCloseable {
      * @param logs   where what services say after they were started goes
      */
     public AgentRuns(Path folder, Path logs) {
+        this(folder, logs, Optional.empty());
+    }
+
+    /** The same with a guard, which may answer in place of an agent. */
+    public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard) {
         this.folder = folder;
+        this.guard = guard;
         output = OutputFiles.in(logs);
     }
 
@@ -96,9 +103,12 @@ public final class AgentRuns implements AutoCloseable {
         var cause = Cause.EXITED;
         int code = ResourceAgentProcess.FAILED;
         try {
-            OptionalInt exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, log));
+            OptionalInt exit = guard.map(one -> one.answer(run, log)).orElse(OptionalInt.empty());
+            if (exit.isEmpty()) {
+                exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, log));
+            }
             if (exit.isPresent()) {
-                code = exit.getAsInt();
+                code = EssentialsGuard.translated(run, exit.getAsInt());
             } else {
                 cause = Cause.TIMED_OUT;
                 LOG.warn("{} timed out after {} s: killed", what, run.timeout().toSeconds());

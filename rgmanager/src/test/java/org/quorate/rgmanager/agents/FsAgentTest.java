@@ -89,6 +89,38 @@ class FsAgentTest {
     }
 
     @Test
+    void leavesASystemDiskAlone() {
+        node.sh("mount " + device + " /var/log");
+
+        assertThat(agent("start").output()).contains(device + " holds /var/log of this node");
+        assertThat(agent("start", "OCF_RESKEY_mountpoint", "/var/log/").status()).isEqualTo(161);
+        assertThat(agent("status", "OCF_RESKEY_mountpoint", "/var/log").status()).isEqualTo(161);
+        assertThat(agent("stop", "OCF_RESKEY_mountpoint", "/var/log").status()).isZero();
+        assertThat(agent("stop", "OCF_RESKEY_force_unmount", "1").status()).isZero();
+        assertThat(node.sh("cat /proc/mounts")).contains(device + " /var/log ");
+    }
+
+    @Test
+    void doesNotMountOnASystemDirectory() {
+        var outcome = agent("start", "OCF_RESKEY_mountpoint", "/var/log");
+
+        assertThat(outcome.status()).isOne();
+        assertThat(outcome.output()).contains("/var/log is a system directory");
+        assertThat(node.sh("cat /proc/mounts")).doesNotContain(device);
+    }
+
+    @Test
+    void unmountsWhatAnEarlierReleaseHasMountedOnASystemDirectory() {
+        node.sh("mount " + device + " /var/log; mkdir -p " + folder + "/run/cluster/agents;"
+                + "awk '$5 == \"/var/log\" { entry = $1 \" \" $3 \" /log " + device + "\" }"
+                + " END { print entry; print \"\" }' /proc/self/mountinfo > " + folder
+                + "/run/cluster/agents/fs.sh:data.started");
+
+        assertThat(agent("stop", "OCF_RESKEY_mountpoint", "/var/log").status()).isZero();
+        assertThat(node.sh("cat /proc/mounts")).doesNotContain(device);
+    }
+
+    @Test
     void readOnlyIsNotTriedForWriting() {
         assertThat(agent("start", "OCF_RESKEY_options", "ro,noatime", "OCF_RESKEY_force_fsck", "1").status()).isZero();
         assertThat(agent("status", "OCF_RESKEY_options", "ro,noatime", "OCF_CHECK_LEVEL", "20").status()).isZero();

@@ -255,6 +255,51 @@ class IpAgentTest {
                 .contains("added 10.7.0.51/16 to wide");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"10.7.0.1", "10.7.0.1/32", "fd07::1", "FD07:0::0001/64"})
+    void leavesTheInterfacesOwnAddressAlone(String address) {
+        assertThat(agent("start", address).status()).isEqualTo(161);
+        assertThat(agent("status", address).output()).contains("this node's own address on here");
+        assertThat(agent("probe", address).status()).isEqualTo(7);
+        assertThat(agent("ready", address).output()).contains("essential ip", "primary address of here");
+        assertThat(agent("stop", address).status()).isZero();
+
+        assertThat(node.sh("ip addr show dev here")).contains("10.7.0.1/24", "fd07::1/64");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.7.0.70/24", "10.70.0.1/24", "fd07::70/64", "fd70::1/64"})
+    void adoptsAndRemovesAnAddressThatWasAddedByHand(String address, @TempDir Path root) {
+        node.sh("ip addr add " + address + " dev here");
+
+        assertThat(agent("stop", address, "QUORATE_ROOT", root.toString()).output()).contains("removed");
+        node.sh("ip addr add " + address + " dev here");
+        assertThat(agent("start", address, "QUORATE_ROOT", root.toString()).status()).isZero();
+    }
+
+    @Test
+    void removesItsAddressAfterTheInterfaceHasLostItsOwn(@TempDir Path root) {
+        node.sh("ip link add wide type veth peer name far; ip addr add 10.71.0.1/24 dev wide; ip link set wide up;"
+                + "echo 1 > /proc/sys/net/ipv4/conf/wide/promote_secondaries");
+        String[] settings = {"QUORATE_ROOT", root.toString(), "OCF_RESKEY_monitor_link", "0"};
+        assertThat(agent("start", "10.71.0.50", settings).status()).isZero();
+        node.sh("ip addr del 10.71.0.1/24 dev wide");
+
+        assertThat(agent("stop", "10.71.0.50", settings).output()).contains("removed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"own, true", "other, false"})
+    void refusesAnAddressThatClusterConfGivesToAHost(String side, boolean stays, @TempDir Path root) throws Exception {
+        var named = Files.createDirectories(root.resolve("run/cluster/agents/essential"));
+        Files.writeString(named.resolve("2567 72"), side + " the address of node n2\n");
+        assertThat(agent("start", "10.7.0.72", "QUORATE_ROOT", root.toString()).output()).contains("of node n2");
+        node.sh("ip addr add 10.7.0.72/24 dev here");
+
+        assertThat(agent("stop", "10.7.0.72", "QUORATE_ROOT", root.toString()).status()).isZero();
+        assertThat(node.sh("ip addr show dev here").contains("10.7.0.72")).isEqualTo(stays);
+    }
+
     /** To the kernel the first address of a network is the main one, and the others go with it. */
     @Test
     void anAddressDoesNotTakeThoseOfOtherServicesAlong() {
@@ -288,7 +333,8 @@ class IpAgentTest {
             3: eth1: <BROADCAST,MULTICAST,SLAVE,UP%s> mtu 1500 qdisc fq master bond0 state UP group default
             4: bond0: <BROADCAST,MULTICAST,MASTER,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default
             5: bond0.7@bond0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default
-                inet 10.9.0.50/24 scope global bond0.7
+                inet 10.9.0.1/24 scope global bond0.7
+                inet 10.9.0.50/24 scope global secondary bond0.7
             """;
         replace("ip", "cat <<'END'\n" + listing.formatted(",LOWER_UP") + "END", folder);
         assertThat(agent("status", "10.9.0.50")).as("one member lives").isEqualTo(new Outcome(0, ""));

@@ -14,6 +14,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.edit.Edits;
 import org.quorate.tools.cli.Errno;
@@ -131,7 +132,7 @@ public final class Updates implements Edits.Update {
     }
 
     private int update(byte[] bytes, Path file, boolean verbose, boolean dryRun, boolean forced) {
-        var validation = FileFindings.of(ClusterFile.parse(bytes), paths);
+        var validation = FileFindings.ofUpdate(ClusterFile.parse(bytes), paths, AgentCatalogue.of(paths));
         validation.problems().stream().filter(problem -> problem.severity() != Problem.Severity.NOTICE)
                 .forEach(problem -> (dryRun ? out : err).println(problem.line(file.toString())));
         if (validation.config().isEmpty()) {

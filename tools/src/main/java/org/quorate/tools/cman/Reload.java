@@ -6,6 +6,7 @@ import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -62,7 +63,7 @@ public final class Reload {
     }
 
     private void validate() throws Failure {
-        var validation = FileFindings.of(ClusterFile.read(paths.clusterConf()), paths);
+        var validation = FileFindings.ofUpdate(ClusterFile.read(paths.clusterConf()), paths, AgentCatalogue.of(paths));
         FileFindings.lines(validation, "cluster.conf").forEach(line -> err.println("cman_tool: " + line));
         if (!validation.accepted()) {
             throw Failure.of("Not reloading, configuration is not valid");

@@ -18,6 +18,8 @@ public final class AgentExit {
     public static final int PROMOTED_FAILED = 9;
     /** The action {@code probe}: the resource is in use, but not as configured. */
     public static final int MISPLACED = 160;
+    /** Any action of the suite's agents: the resource is something that the node lives on, and was left alone. */
+    public static final int ESSENTIAL = 161;
     /** It works, but not as it should; OCF 1.1. */
     public static final int DEGRADED = 190;
     /** The same of a promoted resource. */

@@ -101,7 +101,7 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         var paths = active.paths();
         byte[] before = active.draft().bytes();
         var fenceAgents = AgentCatalogue.of(paths);
-        var problems = FileFindings.of(ClusterFile.parse(next()), paths, fenceAgents).problems();
+        var problems = FileFindings.ofUpdate(ClusterFile.parse(next()), paths, fenceAgents).problems();
         var errors = problems.stream().filter(Problem::isError).toList();
         if (!errors.isEmpty()) {
             throw new WrongInput(inWords(errors.getFirst()) + (errors.size() == 1 || file.isEmpty() ? ""

@@ -35,6 +35,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
         // A node whose mounts hang must not hold up its own drain.
         var faults = UpdateScope.changes(active.config().root(), next.root(), List.of("rm", "fencedevices"))
                 ? DraftFaults.ask(active.paths(), draft, active.status()) : DraftFaults.NONE;
+        faults.requireNoEssential();
         // The new faults would mostly be repeated by the list of missing programs.
         var tested = faults.added().isEmpty() ? new Effect(lacks, List.of(), List.of()).and(faults.effect(_ -> false))
                 : faults.effect(disabledIn(next)::contains);

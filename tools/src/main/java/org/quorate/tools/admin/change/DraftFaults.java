@@ -75,6 +75,15 @@ record DraftFaults(List<DraftTest> members) {
         return members.stream().flatMap(member -> member.faults().stream()).filter(DraftTest.Fault::isNew).toList();
     }
 
+    /** Refuses a draft that brings a resource which a member lives on. {@code --force} does not change that. */
+    void requireNoEssential() throws WrongInput {
+        var found = added().stream().filter(DraftTest.Fault::essential).findFirst();
+        if (found.isPresent()) {
+            throw new WrongInput(found.get().line() + "; a resource must not name what a node lives on, so correct it,"
+                    + " or keep the service off that node with a restricted domain");
+        }
+    }
+
     /** A new fault needs {@code --force}, unless it only concerns the start of a service that stays disabled. */
     Effect effect(Predicate<String> staysDisabled) {
         var harmless = added().stream().collect(Collectors.partitioningBy(

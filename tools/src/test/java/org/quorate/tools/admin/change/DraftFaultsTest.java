@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,15 @@ class DraftFaultsTest {
         assertThat(effect.objections()).as(because).hasSize(needsForce ? 1 : 0);
         assertThat(effect.lines().contains("Warning: the fault")).isEqualTo(isNew);
         assertThat(faults.lacking()).isEqualTo(blocks ? Map.of("service:web", List.of("n2")) : Map.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, true", "false, true, false", "true, false, false"})
+    void onlyANewEssentialResourceIsRefusedForGood(boolean isNew, boolean essential, boolean refused) {
+        var faults = new DraftFaults(List.of(new DraftTest("n2",
+                List.of(new DraftTest.Fault("", "its disk", false, isNew, essential)), "", List.of())));
+
+        assertThat(catchThrowable(faults::requireNoEssential) instanceof WrongInput).isEqualTo(refused);
     }
 
     @Test
