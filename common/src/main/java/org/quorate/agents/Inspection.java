@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.NodeReadiness.Finding;
 import org.quorate.api.fence.FenceReply;
@@ -34,6 +35,12 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
     /** Looks at the files, and so hangs with a file system that has one of them. */
     public static Inspection of(ClusterConfig config, String node, Paths paths, MissingPrograms programs)
             throws IOException {
+        return of(config, node, paths, programs, _ -> true);
+    }
+
+    /** The same for some of the services, by their full names. */
+    public static Inspection of(ClusterConfig config, String node, Paths paths, MissingPrograms programs,
+            Predicate<String> services) throws IOException {
         var boot = new BootFiles(paths);
         var mounts = ClusterMounts.of(config.root());
         var mounted = MountTable.points(Path.of("/proc/self/mounts"));
@@ -42,7 +49,8 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
         var atBoot = new ArrayList<Finding>();
         var obstacles = new ArrayList<Obstacle>();
         var index = new RmIndex(config.root().child("rm").orElse(config.root()));
-        for (var service : ServiceSettings.allOf(config.root()).values()) {
+        for (var service : ServiceSettings.allOf(config.root()).values().stream()
+                .filter(one -> services.test(one.name())).toList()) {
             var parts = index.parts(service.use());
             // The cluster's own units and the system's mounts do start at boot, and must not be disabled.
             parts.stream().flatMap(part -> boot.starter(part)

@@ -24,6 +24,7 @@ import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.EssentialsGuard;
 import org.quorate.rgmanager.check.NodeChecks;
+import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -58,6 +59,7 @@ public final class Rgmanager {
     private final NodeChecks checks =
             new NodeChecks((check, passes) -> tell(new ServicesEvent.CheckEnded(check, passes)));
     private volatile Optional<LinkWatch> links = Optional.empty();
+    private volatile Optional<ReadinessTests> readiness = Optional.empty();
     private volatile boolean closing;
 
     private Rgmanager(Context context) {
@@ -107,8 +109,9 @@ public final class Rgmanager {
             links.get().use(cluster);
             var attributes = AttributeFile.of(context.paths(), cluster.name());
             var proofs = new ServiceProofs(new ProofFiles(context.paths()), node, source::of);
+            readiness = Optional.of(new ReadinessTests(context.paths(), node, cluster));
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
-                    attributes, this::withCommands, active, source, fenced, machine(options),
+                    attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
             tell(new ServicesEvent.AttributesRead(attributes.read()));
             var commands = CrmServer.start(context.paths().runFolder(), loop.get().agentRequests());
@@ -274,6 +277,7 @@ public final class Rgmanager {
             var cluster = source.cluster();
             logSheet.use(cluster.logging().of("rgmanager"));
             links.ifPresent(watch -> watch.use(cluster));
+            readiness.ifPresent(tests -> tests.use(cluster));
             checks.use(CheckConfig.allOf(cluster.root()));
             if (cluster.rm().disabled()) {
                 context.stop(ExitStatus.OK, "version " + version + " of cluster.conf disables rgmanager");

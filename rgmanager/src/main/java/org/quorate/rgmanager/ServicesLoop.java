@@ -13,6 +13,7 @@ import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.GroupClient;
 import org.quorate.rgmanager.agent.AgentRuns;
+import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
@@ -73,6 +74,7 @@ final class ServicesLoop implements Closeable {
      * @param attributes the stored node attributes
      * @param commands adds what an agent needs to find the crm commands
      * @param active says that services may run here
+     * @param readiness tests what this node lacks for services
      * @param documents all versions of cluster.conf that were read
      * @param fenced whom to tell how much runs here
      * @param node   the machine
@@ -82,8 +84,8 @@ final class ServicesLoop implements Closeable {
     record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, ServiceProofs proofs,
             EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
-            ActiveMark active, ConfigurationSource documents, FencedLink fenced, Rebooter node,
-            DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
+            ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
+            Rebooter node, DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor) {
         var clock = Clock.MONOTONIC;
@@ -173,6 +175,8 @@ final class ServicesLoop implements Closeable {
                 links.cman().running(running);
                 links.fenced().running(running);
             }
+            case ServicesEffect.TestReadiness test ->
+                    links.readiness().start(test, lacks -> tell(new ServicesEvent.ReadinessTested(lacks)));
             case ServicesEffect.CleanedUp() -> links.active().cleaned();
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> flushed().tell(keepers.request(epoch));

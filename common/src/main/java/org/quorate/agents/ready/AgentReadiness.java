@@ -6,12 +6,14 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.api.ccs.NodeReadiness.Finding;
@@ -32,7 +34,8 @@ public final class AgentReadiness {
     private final Paths paths;
     private final String node;
     private final AgentTraits.Cache traits = new AgentTraits.Cache();
-    private final QuestionQueue queue = new QuestionQueue(new QuestionProcesses(AGENT_LIMIT));
+    private final QuestionProcesses processes = new QuestionProcesses(AGENT_LIMIT);
+    private final QuestionQueue queue = new QuestionQueue(processes);
     /** Held by the thread that makes a plan, so a hung file system costs one thread. */
     private final Semaphore planning = new Semaphore(1, true);
 
@@ -98,6 +101,28 @@ public final class AgentReadiness {
         // Nobody waits for the questions that have not begun.
         own.submit(new QuestionPlan(List.of(), ""), QuestionQueue.Choice.ALL);
         return comparison;
+    }
+
+    /**
+     * New answers for the services with these full names. This can hang with a file system.
+     *
+     * @param others whether the first few questions about the other services are asked too
+     */
+    public Report ofServices(Element cluster, Set<String> services, boolean others, Duration limit)
+            throws InterruptedException {
+        var deadline = QuestionQueue.now().plus(limit);
+        var all = new QuestionPlanner(cluster, paths, traits).plan(node);
+        var named = all.uses().stream().filter(QuestionPlan.Use::mayRunHere)
+                .collect(Collectors.partitioningBy(use -> services.contains(use.service())));
+        var plan = new QuestionPlan(Stream.concat(named.get(true).stream(),
+                named.get(false).stream().limit(others ? QuestionQueue.MOST_AHEAD : 0)).toList(), all.mounts());
+        var own = new QuestionQueue(processes);
+        own.submit(plan, QuestionQueue.Choice.ALL);
+        own.awaitFresh(deadline);
+        var report = report(plan, own);
+        // Nobody waits for the questions that have not begun.
+        own.submit(new QuestionPlan(List.of(), ""), QuestionQueue.Choice.ALL);
+        return report;
     }
 
     private static Stream<DraftTest.Remark> remarks(String service, Answer answer) {

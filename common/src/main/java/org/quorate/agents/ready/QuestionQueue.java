@@ -15,7 +15,7 @@ final class QuestionQueue {
     /** A query waits this long for the renewal of answers, and then takes the earlier ones. */
     private static final Duration RENEWAL = Duration.ofMillis(250);
     /** More new questions than this wait for a query, so that they do not slow the start of a large cluster. */
-    private static final int MOST_AHEAD = 50;
+    static final int MOST_AHEAD = 50;
 
     private final QuestionProcesses processes;
     private final AnswerCache cache = new AnswerCache(now());

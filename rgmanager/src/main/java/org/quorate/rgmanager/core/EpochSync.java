@@ -16,6 +16,7 @@ import org.quorate.rgmanager.core.agreement.ReportCollection;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.probe.Probes;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
@@ -44,6 +45,7 @@ public final class EpochSync {
     private final Replication replication;
     private final HandsOffNode handsOff;
     private final Probes probes;
+    private final Readiness readiness;
     /** Services found running here at start-up; reported in each epoch until the first agreement. */
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
@@ -61,7 +63,8 @@ public final class EpochSync {
 
     EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
-            Replication replication, Orders orders, HandsOffNode handsOff, Probes probes) {
+            Replication replication, Orders orders, HandsOffNode handsOff, Probes probes, Readiness readiness) {
+        this.readiness = readiness;
         this.probes = probes;
         this.handsOff = handsOff;
         this.replication = replication;
@@ -97,7 +100,7 @@ public final class EpochSync {
             var reports = new ReportCollection(context.self(), context.members().managers(), new GroupMessage.Report(
                     fresh, known, context.records().all(), List.copyOf(adopted), workers.busy(),
                     context.records().locked(), context.records().lockings(), context.wallSeconds(),
-                    events.unhandled(), context.history().numbers(), GroupMessage.Report.PROBES,
+                    events.unhandled(), context.history().numbers(), GroupMessage.Report.READINESS,
                     context.configuration().maintained().contains(context.self()), attributes,
                     reconciler.failbacksOfRestartedOwners(known)));
             exchange = Optional.of(reports);
@@ -183,6 +186,7 @@ public final class EpochSync {
         records.remember();
         workers.each(Worker::agreed);
         peerCalls.onAgreed();
+        readiness.agreed(complete);
         var stillHere = List.copyOf(adopted);
         adopted.clear();
         stillHere.forEach(s -> workers.of(s).accept(Job.own(STATUS, context.self(),

@@ -92,7 +92,7 @@ final class Explanations {
             case Target.Wait(var reason, var what, _) -> switch (reason) {
                 case REFUSED, RETRY, BUSY -> lacking().or(this::blocker).orElse(what);
                 case DEPENDENCY -> "its dependency: " + what;
-                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, MEMBER, SIGHTING, NO_NODE -> what;
+                case FROZEN, LOCKED, FENCING, UNATTENDED, HALTED, MEMBER, SIGHTING, NOT_READY, NO_NODE -> what;
             };
         };
     }
@@ -111,9 +111,10 @@ final class Explanations {
         var attributes = context.attributes().all().stream().filter(_ -> context.isUnit(service))
                 .filter(value -> value.node() == node.node() && !AttributeNames.isOwn(value.name()))
                 .map(value -> value.name() + "=" + value.value()).collect(Collectors.joining(" "));
-        // Another reason may hide a ban, which would then come as a surprise.
-        String why = node.why() + context.ban(service, node.node()).filter(ban -> !node.why().contains(ban))
-                .map(ban -> "; " + ban).orElse("");
+        // Another reason may hide a ban or a lack, which would then come as a surprise.
+        String why = node.why() + Stream.of(context.ban(service, node.node()), context.lack(service, node.node()))
+                .flatMap(Optional::stream).filter(more -> !node.why().contains(more)).map(more -> "; " + more)
+                .collect(Collectors.joining());
         return new Explanation.Node(node.node(), node.name(), node.presence() == Presence.ONLINE,
                 node.score().name().toLowerCase(Locale.ROOT), node.room(),
                 why + (attributes.isEmpty() ? "" : "; attributes: " + attributes));

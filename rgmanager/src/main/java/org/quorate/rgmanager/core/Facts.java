@@ -90,7 +90,7 @@ final class Facts {
             case FENCING -> Optional.of(Reason.FENCING);
             case RETRY -> Optional.of(Reason.RETRY);
             case NO_NODE, SIGHTING -> Optional.of(Reason.NO_NODE);
-            case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, DEPENDENCY, REFUSED, MEMBER -> Optional.empty();
+            case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, DEPENDENCY, REFUSED, MEMBER, NOT_READY -> Optional.empty();
         };
     }
 }

@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.placement.Tracks;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -52,6 +53,7 @@ final class Reconciler {
     private final PeerCalls peerCalls;
     private final EventMaster events;
     private final Replication replication;
+    private final Readiness readiness;
     private final Tracks tracks;
     private final Targets targets;
     private final Watchlist changed;
@@ -72,7 +74,8 @@ final class Reconciler {
     private record Attempt(Target target, long version) {}
 
     Reconciler(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
-            Replication replication) {
+            Replication replication, Readiness readiness) {
+        this.readiness = readiness;
         this.replication = replication;
         this.context = context;
         this.workers = workers;
@@ -198,13 +201,18 @@ final class Reconciler {
         }
         if (runs && context.configuration().replicated().hasPrimary(service)) {
             replication.review(service);
+            readiness.follow(service, targets.ofPrimary(service), context.members().coordinator() == context.self());
         }
         withoutNode.remove(service);
         var before = Optional.ofNullable(waits.remove(service));
         if (attempts.containsKey(service) || !acts && !marks) {
             return;
         }
-        switch (targets.of(service)) {
+        var target = targets.of(service);
+        if (acts && !context.isUnit(service)) {
+            readiness.follow(service, target, true);
+        }
+        switch (target) {
             case Target.Mark(var state, var why) when marks -> mark(record, state, why);
             case Target.Wait wait when acts -> await(service, wait, before);
             case Target.Mark _, Target.Stay _, Target.Wait _ -> { }
@@ -219,8 +227,15 @@ final class Reconciler {
         if (context.isUnit(service)) {
             return runs && isMoveOwed(targets.ofPrimary(service), context.members().coordinator() == context.self());
         }
-        return runs ? isMoveOwed(targets.of(service), acts)
-                : hasPlace(record) || !record.is(DISABLED, FAILED) && targets.isDue(service);
+        if (!runs) {
+            return hasPlace(record) || !record.is(DISABLED, FAILED) && targets.isDue(service);
+        }
+        var target = targets.of(service);
+        if (!acts) {
+            // The member that acts may find no move due, and then asks for no test.
+            readiness.follow(service, target, false);
+        }
+        return isMoveOwed(target, acts);
     }
 
     /**
@@ -288,6 +303,7 @@ final class Reconciler {
                     decisions.tellOnce(service, "postpone the move", wait.what());
                 }
             }
+            case NOT_READY -> decisions.tellOnce(service, "postpone the move", "it waits for " + wait.what());
             case RETRY, MEMBER -> context.say(Weight.EVENT, "Service " + service + " waits for " + wait.what());
             case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, REFUSED -> { /* the cause has a line of its own */ }
         }

@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.probe.Probes;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -60,6 +61,7 @@ final class RequestRouter {
     private final Answers answers;
     private final TakingCharge charge;
     private final StartOutcomes outcomes;
+    private final Readiness readiness;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -71,7 +73,8 @@ final class RequestRouter {
     private record Waiting(long client, RgRequest request, long toldIn) {}
 
     RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
-            Replication replication, Answers answers, Probes probes) {
+            Replication replication, Answers answers, Probes probes, Readiness readiness) {
+        this.readiness = readiness;
         charge = new TakingCharge(context, probes);
         outcomes = new StartOutcomes(context);
         this.answers = answers;
@@ -87,7 +90,17 @@ final class RequestRouter {
         if (request instanceof RgRequest.Act act && charge.probes().isComing(act.service())) {
             charge.probes().afterUpdate(() -> clientAsks(client, request));
         } else if (context.agreed()) {
-            charge.afterProbes(request, () -> route(client, request), reply -> answer(client, reply));
+            charge.afterProbes(request, () -> afterTests(client, request), reply -> answer(client, reply));
+        } else {
+            route(client, request);
+        }
+    }
+
+    /** A move without a named target leaves the choice to the cluster, which has to know the ready nodes. */
+    private void afterTests(long client, RgRequest request) {
+        if (request instanceof RgRequest.Act act && act.request() == RELOCATE && act.target() == 0 && context.agreed()
+                && context.record(act.service()).is(STARTED)) {
+            readiness.after(act.service(), () -> route(client, request));
         } else {
             route(client, request);
         }
@@ -249,6 +262,7 @@ final class RequestRouter {
             // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
             boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
                     || context.exclusion(act.service(), context.self()).isPresent()
+                    || context.lack(act.service(), context.self()).isPresent()
                     || context.configuration().relations().concern(act.service())
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);
             workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,

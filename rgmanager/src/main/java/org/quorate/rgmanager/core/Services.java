@@ -8,13 +8,16 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.change.ChangeScope;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.probe.Probes;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -62,6 +65,7 @@ public final class Services {
     private final Replication replication;
     private final Facts facts;
     private final Probes probes;
+    private final Readiness readiness;
     private final Reconciler reconciler;
     private final HandsOffNode handsOff;
     private final OutdatedServices outdated;
@@ -96,10 +100,11 @@ public final class Services {
         replication = new Replication(context, workers, peerCalls);
         facts = new Facts(context, replication);
         probes = new Probes(context, workers, replication.attributes());
+        readiness = new Readiness(context, replication.attributes());
         orders = new Orders(context, replication.attributes());
         answers = new Answers(context, orders);
-        reconciler = new Reconciler(context, workers, peerCalls, events, replication);
-        router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes);
+        reconciler = new Reconciler(context, workers, peerCalls, events, replication, readiness);
+        router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes, readiness);
         reconfiguration = new Reconfiguration(context, workers, this::configured, this::hasMissed);
         records = new RecordUpdates(context, workers, orders, events, probes);
         handsOff = new HandsOffNode(context, workers, replication.attributes());
@@ -115,7 +120,7 @@ public final class Services {
         orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, probes.sightings(), settling);
         shutdown = new JointShutdown(context, router, answers);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
-                replication, orders, handsOff, probes);
+                replication, orders, handsOff, probes, readiness);
         waits = new ManagerWaits(context, peerCalls, workers, agreement);
         emergency = new Emergency(context, peerCalls, workers, records, reconfiguration, agreement, part, handsOff);
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
@@ -187,6 +192,8 @@ public final class Services {
             case ServicesEvent.AgentAsked(long client, var write) -> replication.agentAsks(client, write);
             case ServicesEvent.CheckEnded(var check, boolean passes) ->
                     replication.attributes().keep(AttributeNames.check(check), Optional.of(passes ? "1" : "0"));
+            case ServicesEvent.ReadinessTested(var lacks) -> readiness.tested(lacks);
+            case ServicesEvent.ReadinessDue() -> readiness.due();
             case ServicesEvent.PlanDue(var service) -> context.changes().touch(service);
         }
         do {
@@ -199,6 +206,7 @@ public final class Services {
             // What was stopped is not to be operated by its old configuration again.
             records.rememberKept();
         }
+        readiness.look();
         facts.look();
         context.calls().dispatch();
         return context.takeEffects();
@@ -244,6 +252,15 @@ public final class Services {
                         && wait.reason() == Target.Reason.BUSY).map(target -> service + ": " + target)).toList();
     }
 
+    /** The running services that stay where they are because a better node is not ready, a line each. */
+    public List<String> awaitingReadiness() {
+        return context.declared().stream().filter(service -> context.record(service).is(ServiceState.STARTED))
+                .flatMap(service -> context.targets().of(service) instanceof Target.Wait wait
+                        && wait.reason() == Target.Reason.NOT_READY
+                        ? Stream.of(service + " stays on " + context.nameOf(context.record(service).owner())
+                                + ", and waits for " + wait.what()) : Stream.empty()).toList();
+    }
+
     /** The answer for cmand, between two events. */
     public Pulse.Waits waits(PulseQuestion question) {
         return waits.answer(question);
@@ -261,6 +278,7 @@ public final class Services {
 
     private void begin(ServicesEvent.Began began) {
         leftBehind.begin(began);
+        readiness.survey();
         context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
     }
 
@@ -270,6 +288,7 @@ public final class Services {
 
     private void watch() {
         probes.tick();
+        readiness.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();
         context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
@@ -316,7 +335,12 @@ public final class Services {
                 ask.orders().stream().findFirst().ifPresentOrElse(call -> orderCalls.heard(from, ask, call),
                         () -> router.peerAsks(from, ask));
             }
-            case GroupMessage.Probe request -> probes.heard(request);
+            case GroupMessage.Probe request -> {
+                probes.heard(request);
+                if (request.purpose() == ProbePurpose.SURVEY) {
+                    readiness.survey();
+                }
+            }
             case GroupMessage.Probed report -> probes.heard(from, report);
             case GroupMessage.Reply reply -> peerCalls.onReply(reply);
             case GroupMessage.LockStarts(boolean locked) -> {
@@ -332,6 +356,7 @@ public final class Services {
             case GroupMessage.SetAttribute write -> {
                 replication.attributes().delivered(from, write);
                 orders.delivered(write.attribute());
+                readiness.delivered(from, write.attribute());
             }
             case GroupMessage.ShutDown(var nodes) -> {
                 if (shutdown.heard(nodes)) {
@@ -367,6 +392,7 @@ public final class Services {
         records.remember();
         orders.withdrawRemoved(old);
         probes.sightings().configured(old);
+        readiness.survey();
         endRetryDelays(old);
         orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));
     }

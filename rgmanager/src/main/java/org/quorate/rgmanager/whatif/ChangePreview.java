@@ -140,7 +140,9 @@ public final class ChangePreview {
         var cluster = new Rehearsal(old, state, kept, variation);
         falseStart = falseStart.or(cluster::falseStart);
         var before = Position.allIn(cluster);
+        var waited = cluster.awaitingReadiness();
         changed.forEach(cluster.agents()::mend);
+        changed.forEach(cluster.readiness()::mend);
         orders.stream().filter(order -> order.action().clearsFailures())
                 .forEach(order -> cluster.agents().mend(ServiceName.parse(order.service())));
         orders.stream().map(order -> eventOf(order, next)).forEach(event -> {
@@ -165,6 +167,7 @@ public final class ChangePreview {
             cluster.rollOutdated();
             pauses.addAll(Pauses.in(cluster).since(earlier));
         }
+        cluster.awaitingReadiness().stream().filter(line -> !waited.contains(line)).forEach(remarks::add);
         if (!cluster.scripts().isEmpty()) {
             remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
         }

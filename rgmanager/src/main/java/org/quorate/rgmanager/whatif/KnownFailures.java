@@ -43,6 +43,7 @@ record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>
         cluster.configuration().nodes().forEach((id, name) -> lacking.forEach((service, nodes) -> {
             if (nodes.contains(name)) {
                 cluster.agents().fail(id, service);
+                cluster.readiness().add(id, new ServiceName(service));
             }
         }));
     }

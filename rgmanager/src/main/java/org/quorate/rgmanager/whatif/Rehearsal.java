@@ -60,6 +60,7 @@ final class Rehearsal {
     private final StandInAgents agents;
     private final StandInProbes probes;
     private final StandInReaders readers;
+    private final StandInReadiness readiness;
     /** The services and instances that rgmanager left running when it ended, with their nodes. */
     private final SortedMap<ServiceName, Integer> leftByDaemons = new TreeMap<>();
     private ServiceConfiguration configuration;
@@ -92,6 +93,7 @@ final class Rehearsal {
         locks = new StandInLocks(() -> membership.hasVictims() && timing.isMasteredByVictim());
         agents = new StandInAgents(state);
         probes = new StandInProbes(state);
+        readiness = new StandInReadiness(state);
         readers = StandInReaders.of(configuration, state);
         start.records().stream().map(VersionedRecord::record).filter(record -> record.holder() != 0)
                 .filter(record -> membership.isMember(record.holder()) || state.victims().contains(record.holder()))
@@ -323,6 +325,15 @@ final class Rehearsal {
         return agents;
     }
 
+    StandInReadiness readiness() {
+        return readiness;
+    }
+
+    /** The moves that wait for a node to be repaired, a line each. */
+    List<String> awaitingReadiness() {
+        return cores.isEmpty() ? List.of() : cores.firstEntry().getValue().awaitingReadiness();
+    }
+
     StandInProbes probes() {
         return probes;
     }
@@ -402,6 +413,7 @@ final class Rehearsal {
                 scripts.add(name);
                 soon(node, new ServicesEvent.ScriptEnded(number, 0));
             }
+            case ServicesEffect.TestReadiness _ -> time.after(Duration.ZERO, () -> tell(node, readiness.answer(node)));
             // A disk ends its writes in their order.
             case ServicesEffect.StoreAttributes(var copy) ->
                 time.after(MESSAGE, () -> tell(node, new ServicesEvent.AttributesWritten(copy)));

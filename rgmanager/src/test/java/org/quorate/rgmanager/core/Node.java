@@ -53,6 +53,10 @@ public final class Node {
     int rememberedVersion;
     /** Whether a manager has finished its clean-up since the boot. */
     boolean cleaned;
+    /** What its readiness tests find, how long each takes, and how many there were. */
+    final SortedMap<ServiceName, String> lacks = new TreeMap<>();
+    Duration testTime = Duration.ofMillis(1);
+    int tests;
     /** What its disk holds; it outlasts a reboot. */
     StoredAttributes attributes = StoredAttributes.NONE;
     Duration diskDelay = Duration.ofMillis(5);

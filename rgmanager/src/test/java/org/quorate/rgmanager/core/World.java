@@ -241,6 +241,11 @@ public final class World {
                 node.remembered = running;
                 node.rememberedVersion = version;
             }
+            case ServicesEffect.TestReadiness _ -> {
+                var found = new TreeMap<>(node.lacks);
+                node.tests++;
+                node.at(node.testTime, () -> node.tell(new ServicesEvent.ReadinessTested(found)));
+            }
             case ServicesEffect.CleanedUp() -> node.cleaned = true;
             case ServicesEffect.Answer(long client, var reply) ->
                     answers.put(client, wording.all(RgReply.class, reply));

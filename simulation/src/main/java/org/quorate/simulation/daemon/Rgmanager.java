@@ -308,6 +308,8 @@ public final class Rgmanager {
                     answer.accept(reply);
                 }
             }
+            case ServicesEffect.TestReadiness _ ->
+                    process.at(node.now(), () -> on(new ServicesEvent.ReadinessTested(Map.of())));
             case ServicesEffect.CleanedUp() -> node.machine().runDirectory().put(CLEANED, node.dlmd());
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));

@@ -60,6 +60,41 @@ interface PolicyCases extends Cases {
 
     @Test
     @Order(5)
+    default void aFailbackWaitsForTheScriptThatItsNodeLacks() {
+        String ready = """
+                <service name="fresh" domain="only23"><script name="fresh" file="/etc/init.d/worker-fresh"/></service>
+                """;
+        trio().update("</rm>", ready + "</rm>");
+        trio().awaitOn(2, "work:fresh");
+        trio().clusvcadm(2, "-r", "fresh", "-m", "amcluster3").text();
+        int pid = trio().pid("work:fresh");
+        trio().at(2, "rm", "/etc/init.d/worker-fresh").text();
+
+        trio().restartManager(2);
+
+        trio().await("the failback waits", () -> trio().at(3, "quorate", "service", "why", "fresh").out()
+                .contains("to move there: not ready, since it has no /etc/init.d/worker-fresh"));
+        assertThat(trio().pid("work:fresh")).isEqualTo(pid);
+        trio().at(2, "ln", "-s", "worker", "/etc/init.d/worker-fresh").text();
+        trio().awaitOn(2, "work:fresh");
+        trio().update(ready, "");
+        trio().await("it is gone", () -> trio().where("work:fresh").isEmpty());
+    }
+
+    @Test
+    @Order(5)
+    default void aRestartedManagerSparesAProgramThatWasStartedByHand() {
+        trio().at(3, "/etc/init.d/worker-alone", "start").text();
+        int pid = trio().pid("work:alone");
+
+        trio().restartManager(3);
+
+        assertThat(trio().running("work:alone")).hasValue(pid);
+        trio().at(3, "/etc/init.d/worker-alone", "stop").text();
+    }
+
+    @Test
+    @Order(5)
     default void aHardDependencyIsFollowedAndASoftOneIsNot() {
         int log = trio().pid("work:log");
         trio().at(1, "touch", "/srv/shared/app.slow", "/srv/shared/stops").text();

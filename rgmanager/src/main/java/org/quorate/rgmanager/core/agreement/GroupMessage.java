@@ -52,7 +52,8 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    {@link #PROBES}; release 0.4.0 says 3, and ignores all orders beside a manager that says less
+     * @param rules    {@link #READINESS}; release 0.5.0 says 4. Release 0.4.0 says 3, and ignores all orders beside a
+     *                 manager that says less
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      * @param failbacks what it remembers for the services of managers that have restarted
@@ -63,6 +64,8 @@ public sealed interface GroupMessage {
             boolean maintained, AttributeReport attributes, List<OwedFailback> failbacks) implements Reporting {
         /** The rules of a manager that knows {@link Probe}. */
         public static final int PROBES = 4;
+        /** The rules of a manager that also answers questions about its node's readiness. */
+        public static final int READINESS = 5;
 
         public Report {
             known = Collections.unmodifiableSortedMap(known == null ? new TreeMap<>() : new TreeMap<>(known));

@@ -11,6 +11,7 @@ public final class AttributeNames {
 
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";
+    private static final String LACK = OWN + "lack-";
 
     private AttributeNames() {}
 
@@ -27,6 +28,16 @@ public final class AttributeNames {
     /** Why a unit has failed on the node. It lasts until the unit's next start there. */
     public static String fault(ServiceName unit) {
         return OWN + "fault-" + unit;
+    }
+
+    /** What the node lacks for a service, by its last test. */
+    public static String lack(ServiceName service) {
+        return LACK + service;
+    }
+
+    /** The service that an attribute of {@link #lack} is about. */
+    public static Optional<ServiceName> lackingService(String name) {
+        return name.startsWith(LACK) ? Optional.of(new ServiceName(name.substring(LACK.length()))) : Optional.empty();
     }
 
     /** Set while the node's instance is promoted although the node is not the primary. */

@@ -7,6 +7,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.rgmanager.core.placement.Target.STAY;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
@@ -51,8 +52,20 @@ final class Moves {
             return due;
         }
         boolean forDependency = due instanceof Stop(var cause, _) && cause == Stop.Cause.DEPENDENCY;
-        return targets.hold(service).orElseGet(() -> forDependency || cluster.victims().isEmpty() ? due
+        return targets.hold(service).orElseGet(() -> forDependency || cluster.victims().isEmpty() ? afterTest(due)
                 : new Wait(Reason.FENCING, new RefusalReasons(service, cluster).couldNotRestart()));
+    }
+
+    private Target afterTest(Target due) {
+        return due instanceof Move && targets.awaitsTest(service) && !isForced() ? Target.TEST : due;
+    }
+
+    /** Whether a test could not change the move: the service must leave, and has one node to go to, or no time. */
+    private boolean isForced() {
+        var ranking = targets.ranking(service);
+        boolean mayStay = ranking.fit(owner) != Fit.BARRED || cluster.policy(service).dependsSoftly()
+                || !cluster.configuration().relations().required(service).isEmpty();
+        return cluster.isEvacuating(owner) || !mayStay && others(ranking).count() == 1;
     }
 
     /** The stop for a hard dependency that is down, or the wait for one whose fate is open. */
@@ -113,10 +126,15 @@ final class Moves {
 
     /** A preference is not worth the outage of a VM that cannot be migrated, nor the stop of an unmanaged resource. */
     private Target improvement(Ranking ranking) {
-        var better = others(ranking).filter(node -> ranking.fit(node) != Fit.FAILED_BEFORE && !track.wasTried(node))
-                .filter(node -> freesFollower(ranking, node) || isFailback(ranking, node)).toList();
-        if (better.isEmpty() || track.hasMigrationFailed()) {
+        if (track.hasMigrationFailed()) {
             return STAY;
+        }
+        var better = better(ranking);
+        if (better.isEmpty()) {
+            return ranking.ifReady().stream().flatMap(ready -> better(ready).stream())
+                    .flatMap(node -> ranking.lack(node).<Target>map(why -> new Wait(Reason.NOT_READY,
+                            "the repair of " + cluster.nameOf(node) + ", to move there: " + why)).stream())
+                    .findFirst().orElse(STAY);
         }
         var unmanaged = cluster.unmanaged(service);
         if (unmanaged.isPresent()) {
@@ -137,6 +155,12 @@ final class Moves {
                         : cluster.nameOf(node) + " can take it now and is preferred"))
                 .orElseGet(() -> new Wait(Reason.MEMBER, cluster.nameOf(better.getFirst()) + " to stay a member; it"
                         + " keeps failing soon after it joins", probation(better.getFirst())));
+    }
+
+    private List<Integer> better(Ranking ranking) {
+        return others(ranking).filter(node -> ranking.fit(node) != Fit.FAILED_BEFORE && !track.wasTried(node))
+                .filter(node -> ranking.lack(node).isEmpty())
+                .filter(node -> freesFollower(ranking, node) || isFailback(ranking, node)).toList();
     }
 
     /** A working primary does not fail back. */

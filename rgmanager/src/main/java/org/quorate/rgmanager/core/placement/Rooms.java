@@ -26,17 +26,24 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
         }
     }
 
-    /** The best free member, or else the one that is cheapest to free. Those with a failed start come after both. */
+    /**
+     * The best free member, or else the one that is cheapest to free. Those with a failed start come after both. One
+     * that is not ready is the last resort, and nothing is stopped there.
+     */
     Optional<Room> find(ServiceName service) {
         var seen = new SightingRules(cluster, service);
-        var online = cluster.online();
+        var online = cluster.online().stream().filter(node -> cluster.lack(service, node).isEmpty()).toList();
         var unfailed = online.stream().filter(node -> seen.failedStart(node).isEmpty()).toList();
-        return find(service, unfailed).or(() -> unfailed.equals(online) ? Optional.empty() : find(service, online));
+        return find(service, unfailed).or(() -> unfailed.equals(online) ? Optional.empty() : find(service, online))
+                .or(() -> online.equals(cluster.online()) ? Optional.empty() : free(service, cluster.online()));
     }
 
     private Optional<Room> find(ServiceName service, List<Integer> nodes) {
-        return choice.ranking(service, nodes).free().findFirst()
-                .map(node -> new Room(node, List.of())).or(() -> toFree(service, nodes));
+        return free(service, nodes).or(() -> toFree(service, nodes));
+    }
+
+    private Optional<Room> free(ServiceName service, List<Integer> nodes) {
+        return choice.ranking(service, nodes).free().findFirst().map(node -> new Room(node, List.of()));
     }
 
     /** Whether a service has a node only if less important ones give way. */

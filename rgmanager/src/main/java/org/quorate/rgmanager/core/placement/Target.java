@@ -11,6 +11,8 @@ import org.quorate.time.Moment;
 /** The next thing that should happen to a service. Each {@code why} is one line for people. */
 public sealed interface Target {
     Target STAY = new Stay();
+    /** A running service is to stop for the sake of a node that has not been tested yet. */
+    Target TEST = new Wait(Reason.BUSY, "the members to test whether they are ready for it");
 
     /** Whether nothing is to be done now. */
     default boolean isAtRest() {
@@ -87,6 +89,8 @@ public sealed interface Target {
         MEMBER,
         /** A probe has found a stray copy, or has hung. */
         SIGHTING,
+        /** The node that it would move to lacks something. */
+        NOT_READY,
         NO_NODE
     }
 }

@@ -34,8 +34,21 @@ public record Targets(ClusterState cluster, Tracks tracks) {
             return BUSY;
         }
         var target = wanted(service);
+        if (target instanceof Target.MakeRoom && !isFailover(service) && awaitsTest(service)) {
+            return Target.TEST;
+        }
         return target.isAtRest() || target instanceof Mark ? target
                 : track.pause(cluster.now()).<Target>map(wait -> wait).orElse(target);
+    }
+
+    private boolean isFailover(ServiceName service) {
+        int last = cluster.record(service).lastOwner();
+        return last != 0 && !cluster.online().contains(last);
+    }
+
+    /** Whether the members have yet to be tested before something that runs is stopped for a service. */
+    boolean awaitsTest(ServiceName service) {
+        return cluster.testsReadiness() && !tracks.of(service).isTested();
     }
 
     /** What the rules want of a working primary. Its coordinator carries that out. */

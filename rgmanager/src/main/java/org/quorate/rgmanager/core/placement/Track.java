@@ -51,6 +51,8 @@ public final class Track {
     private final SortedSet<Integer> tried = new TreeSet<>();
     /** The number of unfinished probes that its first start waits for. */
     private int probes;
+    /** Whether the members were tested for the move that is due now. */
+    private boolean tested;
 
     /** Notes the version of the record, and returns whether it is a new one. */
     public boolean see(long recordVersion, Moment now) {
@@ -84,6 +86,15 @@ public final class Track {
         refusals = 0;
         pause = Optional.empty();
         writing = false;
+        tested = false;
+    }
+
+    public void tested(boolean is) {
+        tested = is;
+    }
+
+    boolean isTested() {
+        return tested;
     }
 
     /** A switchover to a node begins. If it fails, it is not repeated for a preference. */
@@ -114,9 +125,11 @@ public final class Track {
         judged.clear();
     }
 
-    /** Nothing is owed to the members as they fit now. */
+    /** Nothing is owed to the members as they fit now, except the failback to one that is not ready for it. */
     public void judge(Ranking ranking) {
+        var owed = newcomers().stream().filter(node -> ranking.lack(node).isPresent()).toList();
         judged = ranking.shortcomings();
+        welcome(owed);
     }
 
     /** A start or a move is owed, so a member that has come to fit better is not judged yet. */

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
@@ -134,6 +135,17 @@ public interface ClusterState {
     /** The ban or the stray copy that keeps a service off a node; to be read behind the node's name. */
     default Optional<String> exclusion(ServiceName unit, int node) {
         return ban(unit, node).or(() -> new SightingRules(this, unit).against(node));
+    }
+
+    /** What a node lacks for a service that it does not hold; to be read behind the node's name. */
+    default Optional<String> lack(ServiceName service, int node) {
+        return attribute(node, AttributeNames.lack(service)).filter(_ -> record(service).holder() != node)
+                .map(why -> "not ready, since " + why);
+    }
+
+    /** Whether the members are tested for what they lack before a move that the cluster chooses. */
+    default boolean testsReadiness() {
+        return false;
     }
 
     /** Whether the resource at a path is unmanaged, or nested in one that is. */

@@ -195,11 +195,11 @@ public final class PlacementRules {
         return !value.isEmpty() && !value.equals("0") && !value.equalsIgnoreCase("false");
     }
 
-    /** The other members that maintenance, its failover domain, its bans, stray copies and room leave it. */
+    /** The other members that maintenance, its failover domain, its bans, stray copies, lacks and room leave it. */
     private Stream<Integer> others(ServiceName service, int node) {
         return cluster.online().stream().filter(other -> other != node && !cluster.isMaintained(other)
                 && cluster.configuration().allows(service, other) && cluster.exclusion(service, other).isEmpty()
-                && againstRoom(service, other).isEmpty());
+                && againstRoom(service, other).isEmpty() && cluster.lack(service, other).isEmpty());
     }
 
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */
@@ -264,6 +264,19 @@ public final class PlacementRules {
     /** Why a node is tried last for a service. */
     Optional<String> failedStart(ServiceName service, int node) {
         return new SightingRules(cluster, service).demerit(node);
+    }
+
+    /** What a node lacks for a service, or for one that would have to follow it there. */
+    public Optional<String> lack(ServiceName service, int node) {
+        return cluster.lack(service, node).or(() -> relations.of(service).followers.isEmpty()
+                || records.apply(service).holder() == node ? Optional.empty() : groupOf(service).stream().skip(1)
+                        .flatMap(follower -> cluster.lack(follower, node)
+                                .map(why -> "for " + follower + ", which is with it, " + why).stream()).findFirst());
+    }
+
+    /** A service, and all that would follow it to another node. */
+    public List<ServiceName> withFollowers(ServiceName service) {
+        return List.copyOf(groupOf(service));
     }
 
     /** A leader, and then all that are with it and would be started there. */

@@ -24,6 +24,8 @@ public final class Ranking {
     private final ServiceName service;
     /** The members that count as online; never changed. */
     private final List<Integer> considered;
+    /** False to rank the members as if none lacked anything. */
+    private final boolean heedsLacks;
     /** The fit of each considered member that the failover domain allows; fixed after construction. */
     private final SortedMap<Integer, Fit> fits = new TreeMap<>();
     /** The members with the best fit that is not {@link Fit#BARRED}; immutable. */
@@ -32,6 +34,8 @@ public final class Ranking {
     /** How far maintenance and the rules let a service use a member, the worst first. */
     public enum Fit {
         BARRED,
+        /** A test has found that the member lacks something that the service needs. */
+        NOT_READY,
         /** The last start of the service there has failed. */
         FAILED_BEFORE,
         /** A service that is {@code with} it could not run there. */
@@ -43,6 +47,12 @@ public final class Ranking {
 
     /** Ranks these members; all others count as not online. */
     Ranking(ClusterState cluster, MemberChoice choice, ServiceName service, List<Integer> considered) {
+        this(cluster, choice, service, considered, true);
+    }
+
+    private Ranking(ClusterState cluster, MemberChoice choice, ServiceName service, List<Integer> considered,
+            boolean heedsLacks) {
+        this.heedsLacks = heedsLacks;
         this.cluster = cluster;
         this.choice = choice;
         this.service = service;
@@ -57,13 +67,27 @@ public final class Ranking {
         if (bar(node).isPresent()) {
             return Fit.BARRED;
         }
+        if (heedsLacks && cluster.lack(service, node).isPresent()) {
+            return Fit.NOT_READY;
+        }
         if (choice.rules().failedStart(service, node).isPresent()) {
             return Fit.FAILED_BEFORE;
         }
-        if (choice.rules().strandedFollower(service, node).isPresent()) {
+        if (choice.rules().strandedFollower(service, node).or(() -> lack(node)).isPresent()) {
             return Fit.STRANDS_FOLLOWER;
         }
         return choice.rules().softRival(service, node).isPresent() ? Fit.BESIDE_RIVAL : Fit.SUITS;
+    }
+
+    /** What a member lacks for the service or its followers; to be read behind its name. */
+    public Optional<String> lack(int node) {
+        return heedsLacks ? choice.rules().lack(service, node) : Optional.empty();
+    }
+
+    /** The order that the members would have if none lacked anything; empty if none does. */
+    public Optional<Ranking> ifReady() {
+        return fits.keySet().stream().filter(node -> lack(node).isPresent()).findAny()
+                .map(_ -> new Ranking(cluster, choice, service, considered, false));
     }
 
     private Optional<String> bar(int node) {
@@ -81,13 +105,13 @@ public final class Ranking {
     /**
      * The members that the failover domain allows, and that are barred or strand a follower. One that only lacks room
      * counts as the latter: room comes and goes with each restart of another service, and is no reason to fail back.
-     * The same goes for a failed start.
+     * The same goes for a failed start, and for a member that is not ready.
      */
     public SortedMap<Integer, Fit> shortcomings() {
         var found = new TreeMap<>(fits);
         found.replaceAll((node, fit) -> fit != Fit.BARRED && !hasRoom(node) ? Fit.STRANDS_FOLLOWER : fit);
         found.values().removeIf(fit -> fit.compareTo(Fit.STRANDS_FOLLOWER) > 0);
-        found.replaceAll((node, fit) -> fit == Fit.FAILED_BEFORE
+        found.replaceAll((node, fit) -> fit == Fit.FAILED_BEFORE || fit == Fit.NOT_READY
                 || !cluster.isMaintained(node) && choice.rules().lacksOnlyRoom(service, node)
                 ? Fit.STRANDS_FOLLOWER : fit);
         return found;
@@ -108,7 +132,7 @@ public final class Ranking {
         }
         var rules = choice.rules();
         var against = bar(node).or(() -> node == owner() ? rules.breach(service) : Optional.empty())
-                .or(() -> rules.failedStart(service, node))
+                .or(() -> lack(node)).or(() -> rules.failedStart(service, node))
                 .or(() -> rules.strandedFollower(service, node))
                 .or(() -> rules.softRival(service, node)).or(() -> rules.failedRequirement(service, node));
         return !preferred.contains(node) ? against.orElseThrow()

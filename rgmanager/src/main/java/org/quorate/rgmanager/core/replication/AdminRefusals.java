@@ -87,9 +87,12 @@ record AdminRefusals(Instances instances) {
             return instances.againstPromotion(target).map(why ->
                     new Answer(ServiceResult.FAILURE, primary, context().nameOf(target) + ": " + why));
         }
-        return instances.nodes(node -> node != primary && instances.againstPromotion(node).isEmpty()).isEmpty()
-                ? Optional.of(new Answer(ServiceResult.FAILURE, primary, "no other node can be promoted: "
-                        + instances.whyNoCandidate())) : Optional.empty();
+        var others = instances.nodes(node -> node != primary && instances.againstPromotion(node).isEmpty());
+        var lacks = others.stream().filter(_ -> primary != 0).flatMap(node -> context().lack(instances.service(), node)
+                .map(why -> context().nameOf(node) + ": " + why).stream()).toList();
+        return lacks.size() < others.size() ? Optional.empty()
+                : Optional.of(new Answer(ServiceResult.FAILURE, primary, "no other node can be promoted: "
+                        + (lacks.isEmpty() ? instances.whyNoCandidate() : String.join("; ", lacks))));
     }
 
     private Optional<Answer> absent(int target) {

@@ -182,6 +182,7 @@ public final class AttributeWrites {
             context.touchWithRelatives(Sightings.serviceOf(attribute.name()));
         }
         OrderNames.serviceOf(attribute.name()).ifPresent(context.changes()::touch);
+        AttributeNames.lackingService(attribute.name()).ifPresent(context::touchWithRelatives);
         if (Reservations.isOne(attribute)) {
             context.changes().touchAll();
             context.parts().wakeAll();

@@ -77,9 +77,12 @@ record Planner(Instances instances, Announced announced, Setbacks starts, Setbac
         }
         var candidates = instances.nodes(node -> considered.test(node) && instances.againstPromotion(node).isEmpty());
         var ranked = MemberChoice.ofAll(context()).ranking(instances.service(), candidates).nodes();
+        // A switchover loses no data, so it can afford to pass over a node that is not ready.
+        boolean switches = instances.primary() != 0 && instances.primaryFault().isEmpty();
         // The scores say where the newest data is, so here they also come before the wishes of followers.
         return candidates.stream().max(Comparator.<Integer, Boolean>comparing(node -> node == preferred)
                         .thenComparing(node -> -promotions.count(node))
+                        .thenComparing(node -> switches && context().lack(instances.service(), node).isEmpty())
                         .thenComparing(node -> instances.promotion().score(node).orElse(0L))
                         .thenComparing(node -> -ranked.indexOf(node)))
                 .filter(promotions::isDue).orElse(0);

@@ -31,7 +31,8 @@ public record MoveRefusal(ServiceName service, ClusterState cluster) {
             return taken.map(obstacle -> Answer.because(ServiceResult.DEPENDENCY, obstacle.why()));
         }
         var nodes = named ? List.of(target) : ServiceContext.without(cluster.online(), record.owner());
-        return nodes.stream().anyMatch(node -> rule.againstNode(node).isEmpty()) ? Optional.empty()
+        return nodes.stream().anyMatch(node -> rule.againstNode(node).isEmpty()
+                && (named || rule.rules().lack(service, node).isEmpty())) ? Optional.empty()
                 : Optional.of(new Answer(ServiceResult.ORIGINAL_OWNER, record.owner(),
                         new ServiceContext(service, cluster).refusedBy(nodes, List.of())));
     }

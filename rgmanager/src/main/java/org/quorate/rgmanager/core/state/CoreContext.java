@@ -314,6 +314,11 @@ public final class CoreContext implements MasterView {
     }
 
     @Override
+    public boolean testsReadiness() {
+        return true;
+    }
+
+    @Override
     public boolean guardsRemains() {
         return true;
     }

@@ -197,6 +197,18 @@ public sealed interface ServicesEffect {
         }
     }
 
+    /**
+     * This node is to be tested for what it lacks; {@link ServicesEvent.ReadinessTested} always follows.
+     *
+     * @param survey whether the other services are tested too, as far as that is cheap
+     */
+    record TestReadiness(List<ServiceName> services, boolean survey) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
     /** The clean-up at start-up has finished; the next manager of this boot need not repeat it. */
     record CleanedUp() implements ServicesEffect {
         @Override

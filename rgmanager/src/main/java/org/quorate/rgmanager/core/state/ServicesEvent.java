@@ -200,6 +200,12 @@ public sealed interface ServicesEvent {
     /** A {@code check} passes or fails on this node from now on. */
     record CheckEnded(String check, boolean passes) implements ServicesEvent {}
 
+    /** This node's test has ended, with a line for each service for which it lacks something. */
+    record ReadinessTested(Map<ServiceName, String> lacks) implements ServicesEvent {}
+
+    /** The members may have had their time for a test of their readiness. */
+    record ReadinessDue() implements ServicesEvent {}
+
     /** A delay in the placement of a service, or in its plans, has passed. */
     record PlanDue(ServiceName service) implements ServicesEvent {}
 

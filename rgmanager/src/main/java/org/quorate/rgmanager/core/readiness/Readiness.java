@@ -1,0 +1,190 @@
+package org.quorate.rgmanager.core.readiness;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.attribute.NodeAttribute;
+import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.replication.AttributeWrites;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.time.Moment;
+
+/**
+ * The rounds in which all members test whether they are ready for some services: the entry to this package.
+ *
+ * <p>A question and its answers are writes of node attributes, which a manager of release 0.5.0 stores and ignores.
+ * A member writes its findings before its answer, so all members know them when a round ends. All members follow each
+ * round, and so agree on whether a move is still owed.
+ */
+public final class Readiness {
+    /** A member that has not answered by then counts as it did before. */
+    public static final Duration LIMIT = Duration.ofSeconds(10);
+    /** A member that does not act for a service leaves the question to the one that does for this long. */
+    private static final Duration BYSTANDER_DELAY = Duration.ofSeconds(1);
+    /** Its value is the id of the round, and then each service on a line of its own. */
+    private static final String QUESTION = "#ready-question";
+    /** Its value is the id of the round. */
+    private static final String ANSWER = "#ready-answer";
+
+    private final CoreContext context;
+    private final AttributeWrites writes;
+    private final OwnTests own;
+    /** The open rounds by their ids; each agreement ends them. */
+    private final SortedMap<String, Round> rounds = new TreeMap<>();
+    /** The services of the next question of this member; empty between events. */
+    private final SortedSet<ServiceName> wanted = new TreeSet<>();
+    /** The requests that wait for the answers to that question; empty between events. */
+    private final List<Runnable> requests = new ArrayList<>();
+    /** The services that wait for a test, and that another member acts for; each with the end of this one's delay. */
+    private final SortedMap<ServiceName, Moment> watched = new TreeMap<>();
+    /** The managers of the last agreement that answer questions. */
+    private List<Integer> testers = List.of();
+    /** The number of this manager's questions; only grows. */
+    private long questions;
+
+    /**
+     * One question.
+     *
+     * @param versions the version of each service's record when this member learned of the question
+     * @param silent   the members that have not answered
+     */
+    private record Round(SortedMap<ServiceName, Long> versions, int configuration, SortedSet<Integer> silent,
+            Moment end, List<Runnable> requests) {}
+
+    public Readiness(CoreContext context, AttributeWrites writes) {
+        this.context = context;
+        this.writes = writes;
+        own = new OwnTests(context, writes);
+    }
+
+    /** Tests this node for all services, so that starts, which wait for no test, can prefer ready nodes. */
+    public void survey() {
+        own.survey();
+    }
+
+    /** Runs {@code then} once the members have been tested for a service. The managers have agreed. */
+    public void after(ServiceName service, Runnable then) {
+        wanted.add(service);
+        requests.add(then);
+    }
+
+    /**
+     * Has a service tested if its target waits for that.
+     *
+     * @param acts whether this member carries out the target
+     */
+    public void follow(ServiceName service, Target target, boolean acts) {
+        if (!target.equals(Target.TEST)) {
+            watched.remove(service);
+            if (target.lasts()) {
+                // The next move may be due much later.
+                context.targets().tracks().of(service).tested(false);
+            }
+        } else if (rounds.values().stream().anyMatch(round -> round.versions().containsKey(service))) {
+            watched.remove(service);
+        } else if (acts || watched.containsKey(service) && !context.now().isBefore(watched.get(service))) {
+            watched.remove(service);
+            wanted.add(service);
+        } else if (watched.putIfAbsent(service, context.now().plus(BYSTANDER_DELAY)) == null) {
+            context.wake(BYSTANDER_DELAY, new ServicesEvent.PlanDue(service));
+        }
+    }
+
+    /** All managers have reported. Questions and answers of the epoch before may be lost. */
+    public void agreed(ReportExchange complete) {
+        testers = complete.readinessTesters();
+        watched.clear();
+        List.copyOf(rounds.keySet()).forEach(id -> end(id, false));
+    }
+
+    /** The group delivers the write of an attribute. */
+    public void delivered(int from, NodeAttribute write) {
+        if (write.deleted()) {
+            return;
+        }
+        if (write.name().equals(QUESTION)) {
+            var lines = write.value().lines().toList();
+            answer(lines.getFirst(), lines.stream().skip(1).map(ServiceName::new).toList());
+        } else if (write.name().equals(ANSWER) && rounds.containsKey(write.value())) {
+            var silent = rounds.get(write.value()).silent();
+            if (silent.remove(from) && silent.isEmpty()) {
+                end(write.value(), true);
+            }
+        }
+    }
+
+    private void answer(String id, List<ServiceName> services) {
+        if (!rounds.containsKey(id)) {
+            open(id, services);
+        }
+        var rules = PlacementRules.written(context);
+        own.test(services.stream().flatMap(service -> rules.withFollowers(service).stream()).toList(),
+                () -> send(ANSWER, id));
+    }
+
+    private Round open(String id, List<ServiceName> services) {
+        var versions = new TreeMap<ServiceName, Long>();
+        services.forEach(service -> versions.put(service, context.records().version(service)));
+        var silent = new TreeSet<>(testers);
+        silent.retainAll(context.online());
+        rounds.put(id, new Round(versions, context.configuration().version(), silent, context.now().plus(LIMIT),
+                new ArrayList<>()));
+        context.wake(LIMIT, new ServicesEvent.ReadinessDue());
+        return rounds.get(id);
+    }
+
+    private void end(String id, boolean counts) {
+        var round = rounds.remove(id);
+        round.versions().forEach((service, version) -> {
+            if (counts && version == context.records().version(service)
+                    && round.configuration() == context.configuration().version()) {
+                context.targets().tracks().of(service).tested(true);
+            }
+            context.changes().touch(service);
+        });
+        round.requests().forEach(Runnable::run);
+    }
+
+    private void send(String name, String value) {
+        writes.send(NodeAttribute.of(context.self(), name, false, Optional.of(value)));
+    }
+
+    /** This node's test has ended, with a line for each service for which it lacks something. */
+    public void tested(Map<ServiceName, String> lacks) {
+        own.ended(lacks);
+    }
+
+    /** The time of a round may be up. */
+    public void due() {
+        rounds.keySet().stream().filter(id -> !context.now().isBefore(rounds.get(id).end())).toList()
+                .forEach(id -> end(id, true));
+    }
+
+    /** A few seconds have passed. */
+    public void tick() {
+        own.tick();
+    }
+
+    /** Asks one question for all services that this event has left waiting. */
+    public void look() {
+        if (!wanted.isEmpty()) {
+            String id = context.members().epoch() + "." + context.self() + "." + ++questions;
+            open(id, List.copyOf(wanted)).requests().addAll(requests);
+            send(QUESTION, wanted.stream().map(ServiceName::text).collect(Collectors.joining("\n", id + "\n", "")));
+            wanted.clear();
+            requests.clear();
+        }
+        own.look();
+    }
+}

@@ -1,0 +1,236 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
+
+/** No move that the cluster chooses goes to a node that lacks something. All services prefer n1, then n2. */
+@ParameterizedClass(name = "central processing: {0}")
+@ValueSource(booleans = {false, true})
+class ReadinessTest {
+    private static final String DOMAIN = """
+            <failoverdomains><failoverdomain name='all' ordered='1'><failoverdomainnode name='n1' priority='1'/>
+              <failoverdomainnode name='n2' priority='2'/><failoverdomainnode name='n3' priority='3'/></failoverdomain>
+            </failoverdomains>""";
+    private static final String A = DOMAIN + service("a", "");
+
+    @Parameter
+    private boolean central;
+    private ServiceWorld cluster;
+    private World world;
+
+    private static String service(String name, String more) {
+        return "<service name='" + name + "' domain='all' " + more + "><script name='" + name + "'/></service>";
+    }
+
+    private void boot(String services) {
+        cluster = new ServiceWorld(central, services);
+        world = cluster.world;
+        cluster.pass(30);
+        world.calls.clear();
+    }
+
+    private void lack(String service, int... nodes) {
+        for (int node : nodes) {
+            world.node(node).lacks.put(ServiceName.parse(service), "it has no /etc/init.d/" + service);
+        }
+    }
+
+    private void loseFirstNode() {
+        world.node(1).staysOff = true;
+        world.crash(world.node(1));
+        cluster.pass(30);
+        world.calls.clear();
+    }
+
+    private void assertOn(String service, int node) {
+        assertThat(cluster.nodeOf(service)).as(cluster::story).isEqualTo(node);
+    }
+
+    private List<String> startsAndStops() {
+        return world.calls.stream().map(call -> call.agent().operation() + " " + call.agent().name())
+                .filter(line -> !line.startsWith("status")).toList();
+    }
+
+    @AfterEach
+    void noMemberWaitsForATest() {
+        cluster.pass(15);
+        world.nodes().forEach(node -> node.manager.ifPresent(core -> assertThat(core.unsettled()).isEmpty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "follower"})
+    void failbackWaitsForTheRepairOfANodeThatHasJustJoined(String needy) {
+        boot(A + service("follower", "with='a'"));
+        loseFirstNode();
+        lack(needy, 1);
+        world.node(1).testTime = Duration.ofSeconds(2);
+
+        world.node(1).boot();
+        cluster.pass(60);
+
+        assertThat(startsAndStops()).as(cluster::story).noneMatch(call -> call.startsWith("start"));
+        assertThat(cluster.why("a").waitsFor()).contains("the repair of n1", "it has no /etc/init.d/" + needy);
+        world.crashManager(world.node(2));
+        world.startManager(world.node(2));
+        cluster.pass(20);
+        assertOn("a", 2);
+        world.node(1).lacks.clear();
+        cluster.pass(60);
+        assertOn("a", 1);
+        assertOn("follower", 1);
+    }
+
+    @Test
+    void hangingTestDelaysAFailbackByItsLimit() {
+        boot(A);
+        loseFirstNode();
+        world.node(1).testTime = Duration.ofHours(1);
+
+        world.node(1).boot();
+        cluster.pass(20);
+
+        assertOn("a", 1);
+    }
+
+    @Test
+    void memberOfAnOlderReleaseIsNotWaitedFor() {
+        boot(A);
+        loseFirstNode();
+        world.withoutProbes.add(1);
+        world.node(1).testTime = Duration.ofHours(1);
+
+        world.node(1).boot();
+        cluster.pass(8);
+
+        assertOn("a", 1);
+    }
+
+    @Test
+    void drainPassesOverANodeWhoseLackIsNew() {
+        boot(A);
+        lack("a", 2);
+        world.node(2).testTime = Duration.ofSeconds(2);
+
+        cluster.update(A, 1);
+        cluster.pass(20);
+
+        assertOn("a", 3);
+    }
+
+    @Test
+    void moveWithoutATargetPassesOverItToo() {
+        boot(A);
+        lack("a", 2);
+
+        assertThat(cluster.act(RELOCATE, "a", 0).result()).isEqualTo(ServiceResult.SUCCESS);
+
+        assertOn("a", 3);
+    }
+
+    @Test
+    void moveWithoutATargetStopsNothingIfNoNodeIsReadyButANamedTargetIsTried() {
+        boot(A);
+        lack("a", 2, 3);
+
+        assertThat(cluster.act(RELOCATE, "a", 0).result()).isEqualTo(ServiceResult.ORIGINAL_OWNER);
+        assertThat(startsAndStops()).isEmpty();
+
+        cluster.act(RELOCATE, "a", 2);
+        cluster.pass(30);
+        assertOn("a", 2);
+    }
+
+    @Test
+    void repairDoesNotUndoAnAdministratorsMove() {
+        boot(A);
+        cluster.act(RELOCATE, "a", 2);
+        lack("a", 1);
+        cluster.update(A);
+        cluster.pass(20);
+
+        world.node(1).lacks.clear();
+        cluster.pass(30);
+
+        assertOn("a", 2);
+    }
+
+    @Test
+    void separationWaitsForAReadyNode() {
+        boot(A + service("b", ""));
+        lack("a", 2, 3);
+        lack("b", 2, 3);
+
+        cluster.update(A + service("b", "apart='a'"));
+        cluster.pass(30);
+        assertThat(List.of(cluster.nodeOf("a"), cluster.nodeOf("b"))).as(cluster::story).containsOnly(1);
+
+        world.node(3).lacks.clear();
+        cluster.pass(30);
+        assertThat(List.of(cluster.nodeOf("a"), cluster.nodeOf("b"))).containsExactlyInAnyOrder(1, 3);
+    }
+
+    @Test
+    void roomIsMadeOnlyOnAReadyNode() {
+        boot(DOMAIN + service("x", "exclusive='1'") + service("y", "exclusive='1'") + service("z", "exclusive='1'")
+                + service("a", "importance='9' autostart='0'"));
+        lack("a", 1, 3);
+
+        cluster.act(ENABLE, "a", 0);
+        cluster.pass(20);
+
+        assertOn("a", 2);
+        assertThat(startsAndStops()).containsOnly("stop y", "start a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failoverPrefersAReadyNodeWaitsForNoTestAndTakesAnyAsTheLastResort(boolean noneIsReady) {
+        boot(A);
+        lack("a", 2, noneIsReady ? 3 : 2);
+        cluster.update(A);
+        cluster.pass(5);
+        world.nodes().forEach(node -> node.testTime = Duration.ofHours(1));
+
+        world.node(1).staysOff = true;
+        world.crash(world.node(1));
+        cluster.pass(8);
+
+        assertOn("a", noneIsReady ? 2 : 3);
+    }
+
+    @Test
+    void readyNodeIsNotTestedWhileNothingHappens() {
+        boot(A);
+        int before = world.node(2).tests;
+
+        cluster.pass(600);
+
+        assertThat(world.node(2).tests).isEqualTo(before);
+    }
+
+    @Test
+    void previewOfTheEndOfADrainSaysWhyTheServiceStays() {
+        boot(A);
+        cluster.update(A, 1);
+        cluster.pass(20);
+
+        var preview = cluster.preview(Optional.of(Fixture.maintained(3, 3,
+                central ? "central_processing='1'" : "", A)), List.of(), Map.of("service:a", List.of("n1")));
+
+        assertThat(preview.toString()).contains("service:a stays on n2, and waits for the repair of n1");
+    }
+}
