@@ -42,7 +42,8 @@ public enum ProblemKind {
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
             "Fencing could report success and leave it running. Correct the plug or machine name."),
     STRAY_COPY(Severity.CRITICAL, "{2} of {0} is active on {1}, where the cluster has not started it",
-            "The service starts on no other node meanwhile. When your work is done, stop or unmount it on {1}."),
+            "The service starts on no other node until you stop or unmount it on {1}."
+                    + Remedy.OVERRULING),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It may still be running on {1}, where its stop failed: remove the cause, run quorate service stop {0},"
                     + " then start it. If the stop keeps failing, stop it by hand there, and confirm that (quorate"
@@ -129,7 +130,16 @@ public enum ProblemKind {
             "That node is tried last. Remove the cause, then move the service there, or run quorate service clear"
                     + " {0}.", "service clear {0} --keep-bans"),
     PROBE_FAILED(Severity.WARNING, "It is not known whether {2} of {0} is active on {1}",
-            "Make sure that it is not, and repair its status check there. Then run quorate check --now."),
+            "Make sure that it is not, repair its status check there, and run quorate check --now."
+                    + Remedy.OVERRULING),
+    POSSIBLE_COPY(Severity.WARNING, "{2} of {0} seems to be active on {1}, which may not run the service",
+            "It holds nothing up, but stop it on {1} if it is a copy." + Remedy.OVERRULING),
+    FINDING_OVERRULED(Severity.WARNING, "The finding of {2} of {0} on {1} is overruled",
+            "If it is a copy, the service can run twice, so stop it on {1}. If it is not, give the resource"
+                    + " __no_probe_on=\"{1}\" in cluster.conf."),
+    NAMESAKE(Severity.WARNING, "{2} of {0} means another object on {1} than on the other nodes",
+            "The service tries {1} last, because it would not find its data there. Name a disk by its UUID or its"
+                    + " path in /dev/disk/by-id, or keep the service off {1} with a restricted failover domain."),
     UNPROBED(Severity.WARNING, "The members were not probed for stray copies",
             "Remove the cause, then run quorate check --now again."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",
@@ -190,6 +200,9 @@ public enum ProblemKind {
             "Only a start shows that the present definition works there. Run quorate drill."),
     FENCING_UNPROVEN(Severity.NOTICE, "Not every way to fence {0} has been tried",
             "Only a real fencing shows that the present settings hit the right machine. Run quorate drill --fence."),
+    PROBE_DOUBTED(Severity.NOTICE, "The status check of {2} of {0} is not believed on {1}",
+            "It gives the same answer on all standbys, or after a stop, so the cluster would miss a copy there. Make"
+                    + " it report only what runs on its own node."),
     SERVICE_BANNED(Severity.NOTICE, "{0} is banned from {1}",
             "quorate service clear {0} {1} lifts the ban.", "service clear {0} {1}"),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),

@@ -28,13 +28,19 @@ public enum Remedy {
     REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing,"
             + " stop it by hand on {1}, and confirm that (quorate service stop {0} --stopped).", "service stop {0}"),
     AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner.", "service clear {0} {1}"),
-    STOP_OR_ADOPT("Stop or demote it on {1}. If the service is stopped or paused, and only {1} runs it, starting or"
-            + " resuming the service adopts it there instead, as far as its rules allow."),
+    STOP_OR_ADOPT("Stop or demote it on {1}, or start or resume the service, which adopts it there if only {1} runs it"
+            + " and its rules allow that." + Remedy.OVERRULING),
+    STOP_IF_COPY("Only its name is known to match, so a start goes to {1} if it can; if it is a copy, stop it there."
+            + Remedy.OVERRULING),
     CLEAR_ABSENT("The service starts on no other node meanwhile. Run quorate start {1}, or make sure that it has"
             + " stopped there and run quorate service clear {0}."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog.");
+
+    /** The end of each remedy for a probe's finding, which may be wrong. */
+    static final String OVERRULING = " If the finding is wrong, overrule it at the risk of two copies: once by quorate"
+            + " service overrule {0} {1}, or for good by __no_probe_on=\"{1}\" in cluster.conf.";
 
     /** Agents for machines that can be paused, whose watchdog is paused with them. */
     private static final Pattern HYPERVISOR = Pattern.compile(

@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.wire.internal.Sighting;
 
@@ -14,24 +15,42 @@ import org.quorate.wire.internal.Sighting;
 record SightingProblems(List<Sighting> sightings, Map<Integer, ClusterStatus.Node> nodes) {
     Stream<HealthProblem> all() {
         return sightings.stream().filter(seen -> nodes.containsKey(seen.node())).flatMap(seen ->
-                of(seen, nodes.get(seen.node())).map(problem -> problem.because(seen.output())
+                of(seen, nodes.get(seen.node())).map(problem -> problem.because(seen.details().orElse(""))
                         .since(Duration.ofSeconds(seen.since()).toMillis())));
     }
 
     private static Stream<HealthProblem> of(Sighting seen, ClusterStatus.Node node) {
         String service = seen.service().text();
-        var stray = ProblemKind.STRAY_COPY.ofService(service, node.name(), seen.name());
-        if (seen.kind().isStray() && !node.rgmanager()) {
-            return Stream.of(stray.advised(Remedy.CLEAR_ABSENT));
-        }
+        Function<ProblemKind, HealthProblem> problem = kind -> kind.ofService(service, node.name(), seen.name());
         return switch (seen.kind()) {
-            case WHOLE, PROMOTED -> Stream.of(stray.advised(Remedy.STOP_OR_ADOPT));
-            case PART, MISPLACED, DUPLICATE -> Stream.of(stray);
-            case HUNG, WAIVED, UNKNOWN ->
-                Stream.of(ProblemKind.PROBE_FAILED.ofService(service, node.name(), seen.name()));
             case START_FAILED -> Stream.of(ProblemKind.START_FAILED.ofService(service, node.name()));
             // The service is paused or about to recover, which is a problem of its own.
             case VACATED -> Stream.empty();
+            case WHOLE, PART, MISPLACED, DUPLICATE, PROMOTED, HUNG, WAIVED, UNKNOWN ->
+                    Stream.of(advised(problem.apply(kindOf(seen)), seen, node));
         };
+    }
+
+    private static ProblemKind kindOf(Sighting seen) {
+        return switch (seen.credence()) {
+            case FULL, NAME_ONLY -> seen.kind().isStray() ? ProblemKind.STRAY_COPY : ProblemKind.PROBE_FAILED;
+            case OUT_OF_DOMAIN -> seen.kind().isStray() ? ProblemKind.POSSIBLE_COPY : ProblemKind.PROBE_FAILED;
+            case DOUBTED -> ProblemKind.PROBE_DOUBTED;
+            case NAMESAKE -> ProblemKind.NAMESAKE;
+            case OVERRULED -> ProblemKind.FINDING_OVERRULED;
+        };
+    }
+
+    private static HealthProblem advised(HealthProblem problem, Sighting seen, ClusterStatus.Node node) {
+        if (!problem.is(ProblemKind.STRAY_COPY)) {
+            return problem;
+        }
+        if (seen.isIdentifiedCopy() && !node.rgmanager()) {
+            return problem.advised(Remedy.CLEAR_ABSENT);
+        }
+        if (seen.is(Sighting.Kind.WHOLE, Sighting.Kind.PROMOTED)) {
+            return problem.advised(Remedy.STOP_OR_ADOPT);
+        }
+        return seen.isIdentifiedCopy() ? problem : problem.advised(Remedy.STOP_IF_COPY);
     }
 }

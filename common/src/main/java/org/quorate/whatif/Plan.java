@@ -27,7 +27,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
     public enum Action {
         ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
         FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON, RELEASE,
-        APPLY_UPDATE, COPY_ORDERS, COPY_BANS, CONFIRM_STOPPED, FORCE_ENABLE, UNLOCK;
+        APPLY_UPDATE, COPY_ORDERS, COPY_BANS, CONFIRM_STOPPED, FORCE_ENABLE, UNLOCK, OVERRULE;
 
         /** Whether it prepares for the draft, and so is taken before it. */
         public boolean precedesUpdate() {
@@ -52,7 +52,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
         /** Whether it may start the services that it is about. */
         public boolean mayStart() {
             return endsPause() || this == ENABLE || this == RESTART || this == RELOCATE || this == MIGRATE
-                    || this == BAN || this == UNBAN || this == FORCE_ENABLE || this == UNLOCK;
+                    || this == BAN || this == UNBAN || this == FORCE_ENABLE || this == UNLOCK || this == OVERRULE;
         }
 
         /** Whether an administrator says with it that the cause of the service's failures is repaired. */
@@ -107,6 +107,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
                 case BAN -> new Message.Order(new ServiceOrder.Ban(name(), id, 0));
                 case UNBAN -> new Message.Order(new ServiceOrder.LiftBan(name(), id));
                 case RESET_FAILURES -> new Message.Order(new ServiceOrder.ResetFailures(name()));
+                case OVERRULE -> new Message.Order(new ServiceOrder.Overrule(name(), id));
                 case RESTART_RESOURCE -> new Message.Order(new ServiceOrder.RestartResource(name(), resource));
                 case UNMANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, false));
                 case MANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, true));

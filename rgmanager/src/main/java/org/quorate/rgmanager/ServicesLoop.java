@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -151,7 +152,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TakeArrival(var vm, long number) -> links.locks().takeArrival(vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> links.locks().dropArrival(vm);
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
-            case ServicesEffect.RunTheAgent(var caller, var agent) when agent.isProbe() ->
+            case ServicesEffect.RunTheAgent(var caller, var agent) when Probes.isCaller(caller) ->
                     links.agents().start(caller, links.commands().apply(agent), this::tell);
             case ServicesEffect.RunTheAgent(var service, var agent) -> {
                 checks.began(service, agent);

@@ -27,7 +27,8 @@ public final class OrderProtocol {
                     .with(FIRST + 13, ServiceOrder.CopyOrders.class)
                     .with(FIRST + 14, ServiceOrder.CopyBans.class)
                     .with(FIRST + 15, ServiceOrder.ShutDown.class)
-                    .with(FIRST + 16, ServiceOrder.RunChecks.class),
+                    .with(FIRST + 16, ServiceOrder.RunChecks.class)
+                    .with(FIRST + 17, ServiceOrder.Overrule.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

@@ -43,6 +43,19 @@ public interface ServiceOrder {
         }
     }
 
+    /**
+     * Says that the present finding of a service's probes on a node is not to count. That holds until the finding ends
+     * or is about something else. If the finding is right, the service may then run twice. The order is refused while a
+     * member has release 0.5.0.
+     *
+     * @param node node id
+     */
+    record Overrule(ServiceName service, int node) implements ServiceOrder {
+        public Overrule {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
     /** Stops and starts one resource of a running service, with the resources that are nested in it. */
     record RestartResource(ServiceName service, String resource) implements ServiceOrder {
         public RestartResource {

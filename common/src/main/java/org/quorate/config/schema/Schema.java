@@ -35,6 +35,7 @@ public final class Schema {
             __max_restarts | int | 0 | live | restarts of an independent subtree within __restart_expire_time
             __restart_expire_time | time | 0 | live | time until a restart is forgotten
             __pid_file | text | - | live newer | pid file of a process whose exit brings the check forward, or none
+            __no_probe_on | text | - | live newer | nodes on which no stray copy of it is looked for; * for all
             """, Live.RESOURCE);
 
     private static final ElementRule ACTION = ElementRule.of("action", Occurs.ANY, "rgmanager",

@@ -132,6 +132,7 @@ final class ResourceTreeRules {
         } else {
             parameters.check(element, type.get());
         }
+        services.checkExemption(element);
         element.children().forEach(child -> use(child, type, service));
     }
 

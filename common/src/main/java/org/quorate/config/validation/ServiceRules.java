@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.DependList;
+import org.quorate.config.ProbeExemption;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
@@ -59,6 +60,15 @@ final class ServiceRules {
                 .map(pair -> pair.split(":")[0]).filter(node -> !nodes.isEmpty() && !nodes.contains(node))
                 .forEach(node -> section.warning("node-undefined", "migration_mapping of " + section.subject() + ": "
                         + Problem.quoted(node) + " is not a clusternode",
+                        problems.near(node, nodes).orElse("it has no effect")));
+    }
+
+    /** Judges the nodes on which a service or resource is not to be probed. */
+    void checkExemption(Element use) {
+        ProbeExemption.nodesIn(use.attribute(ProbeExemption.ATTRIBUTE, "")).stream()
+                .filter(node -> !node.equals(ProbeExemption.ALL) && !nodes.isEmpty() && !nodes.contains(node))
+                .forEach(node -> problems.warning(use, "node-undefined", ProbeExemption.ATTRIBUTE + " of "
+                        + ResourceNames.subject(use) + ": " + Problem.quoted(node) + " is not a clusternode",
                         problems.near(node, nodes).orElse("it has no effect")));
     }
 

@@ -1,6 +1,10 @@
 package org.quorate.wire.internal;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.api.rgmanager.ServiceName;
 
 /**
@@ -12,9 +16,30 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param since    when it was first seen, in seconds since 1970
  * @param version  of the cluster.conf that defined the resource
  * @param output   the agent's words, which only root may read
+ * @param found    the path of each resource that it is about, with the identity that its agent has told. Release 0.5.0
+ *                 names none
  */
 public record Sighting(ServiceName service, int node, Kind kind, String resource, long since, int version,
-        String output) {
+        String output, Credence credence, SortedMap<String, String> found) {
+    /** Stands for the identity of a resource whose probe has given no answer. */
+    public static final String UNANSWERED = "?";
+
+    /** How far a sighting counts. The names are stored. */
+    public enum Credence {
+        /** It is about the service's own disk, volume group, VM, address or instance, or about no copy at all. */
+        FULL,
+        /** Only a name matches, as when a script's status succeeds. Something else may have caused that. */
+        NAME_ONLY,
+        /** The same on a node that the failover domain rules out. It follows from cluster.conf, and is not stored. */
+        OUT_OF_DOMAIN,
+        /** All standbys give that answer, or it has outlasted the cluster's own stop. */
+        DOUBTED,
+        /** The name means another object on that node than on the owner. */
+        NAMESAKE,
+        /** An administrator has said that it is not to count. */
+        OVERRULED
+    }
+
     /** What was seen. The names are stored. */
     public enum Kind {
         /** All resources of the service are active as configured, and the cluster has not started them. */
@@ -29,11 +54,11 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         PROMOTED,
         /** The owner of a paused service no longer runs it, or is no longer promoted. */
         VACATED,
-        /** The probe of something that must never run twice has timed out. The cluster does not take charge. */
+        /** The probe of something that must never run twice has timed out or failed. No order starts it. */
         HUNG,
         /** The same, but an administrator has said to go on. */
         WAIVED,
-        /** Any other probe without an answer. */
+        /** Any other probe without a clear answer. */
         UNKNOWN,
         START_FAILED;
 
@@ -43,16 +68,45 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         }
     }
 
+    /** Release 0.5.0 sends neither of the last two. */
+    public Sighting {
+        credence = credence == null ? Credence.FULL : credence;
+        found = Collections.unmodifiableSortedMap(found == null ? new TreeMap<>() : new TreeMap<>(found));
+    }
+
+    /** A sighting as release 0.5.0 knows it. */
+    public Sighting(ServiceName service, int node, Kind kind, String resource, long since, int version, String output) {
+        this(service, node, kind, resource, since, version, output, Credence.FULL, null);
+    }
+
     public boolean is(Kind... kinds) {
         return List.of(kinds).contains(kind);
     }
 
+    public boolean has(Credence... credences) {
+        return List.of(credences).contains(credence);
+    }
+
+    /** Whether the service's own object is active where the cluster has not started it. */
+    public boolean isIdentifiedCopy() {
+        return kind.isStray() && credence == Credence.FULL;
+    }
+
+    /** The paths of all resources that it is about. */
+    public List<String> resources() {
+        return found.isEmpty() ? List.of(resource) : List.copyOf(found.keySet());
+    }
+
     public Sighting as(Kind other) {
-        return new Sighting(service, node, other, resource, since, version, output);
+        return new Sighting(service, node, other, resource, since, version, output, credence, found);
+    }
+
+    public Sighting as(Credence other) {
+        return new Sighting(service, node, kind, resource, since, version, output, other, found);
     }
 
     public Sighting of(ServiceName other) {
-        return new Sighting(other, node, kind, resource, since, version, output);
+        return new Sighting(other, node, kind, resource, since, version, output, credence, found);
     }
 
     /** The resource's path below its service. */
@@ -62,20 +116,31 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
 
     /** The form that any user may read. */
     public Sighting withoutOutput() {
-        return new Sighting(service, node, kind, resource, since, version, "");
+        return new Sighting(service, node, kind, resource, since, version, "", credence, found);
+    }
+
+    /** The agent's words and the identity that it has told, if there are any. */
+    public Optional<String> details() {
+        String identity = found.getOrDefault(resource, UNANSWERED);
+        String told = identity.isEmpty() || identity.equals(UNANSWERED) ? "" : " (" + identity + ")";
+        return Optional.of(output).filter(text -> !text.isEmpty()).map(text -> text + told);
     }
 
     /** The finding as a sentence, without the agent's words. */
     public String words(String nodeName) {
         String name = name();
+        if (credence == Credence.NAMESAKE) {
+            return name + " means another object on " + nodeName + " than on the other nodes";
+        }
         return switch (kind) {
             case WHOLE -> service + " runs on " + nodeName + ", where the cluster has not started it";
             case PART, DUPLICATE -> name + " is active on " + nodeName + ", where the cluster has not started it";
             case MISPLACED -> name + " is in use on " + nodeName + " in another way than cluster.conf says";
             case PROMOTED -> name + " is promoted on " + nodeName + ", which is not the primary";
             case VACATED -> service + " no longer runs on " + nodeName;
-            case HUNG, WAIVED -> "the probe of " + name + " has timed out on " + nodeName;
-            case UNKNOWN -> "the probe of " + name + " has given no answer on " + nodeName;
+            case HUNG, WAIVED -> "the probe of " + name + " has timed out or failed on " + nodeName;
+            case UNKNOWN -> "the probe of " + name + (credence == Credence.FULL ? " has given no answer on "
+                    : " says neither running nor stopped on ") + nodeName;
             case START_FAILED -> "its last start on " + nodeName + " has failed";
         };
     }

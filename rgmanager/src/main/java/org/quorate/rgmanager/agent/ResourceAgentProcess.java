@@ -70,7 +70,7 @@ public final class ResourceAgentProcess {
     }
 
     /** Passes on the first lines that it writes, if its output is a pipe. */
-    void logOutput(Consumer<String> log) {
+    public void logOutput(Consumer<String> log) {
         child.copyOutputTo(new OutputExcerpt(log));
     }
 

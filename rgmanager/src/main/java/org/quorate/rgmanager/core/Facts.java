@@ -82,6 +82,8 @@ final class Facts {
 
     private List<Sighting> sightings() {
         return context.services().stream().flatMap(unit -> new SightingRules(context, unit).all()
+                .filter(seen -> !seen.has(Sighting.Credence.NAMESAKE)
+                        || context.configuration().allows(unit, seen.node()))
                 .map(seen -> seen.of(context.configuration().replicated().serviceOf(unit)))).toList();
     }
 

@@ -98,6 +98,7 @@ final class OrderCalls {
                     .forEach(one -> orders.set(new OrderNames.Ban(service, one).name(), ""));
             case END_BANS -> orders.endBans(call.number());
             case RESET_FAILURES -> resetFailures(service);
+            case OVERRULE -> sightings.overrule(service, node);
             case UNMANAGE, MANAGE -> {
                 orders.set(OrderNames.unmanaged(call.resource()), call.kind() == Kind.MANAGE ? "" : OrderNames.YES);
                 context.changes().touch(service);
@@ -150,6 +151,7 @@ final class OrderCalls {
             case LIFT_BAN -> done(ask, "lift the ban from " + node, "");
             case RESET_FAILURES -> done(ask, "reset the failure counts",
                     new RefusalReasons(service, context).of(ServiceResult.FAILURE));
+            case OVERRULE -> done(ask, "overrule the finding on " + node, "");
             case UNMANAGE -> done(ask, Phrase.TO_UNMANAGE.mark() + " " + call.resource(), "");
             case MANAGE -> done(ask, Phrase.TO_MANAGE.mark() + " " + call.resource(), "");
             case END_BANS, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");

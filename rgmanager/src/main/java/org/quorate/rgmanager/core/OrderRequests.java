@@ -60,7 +60,7 @@ final class OrderRequests {
 
     private void afterProbes(long client, ProbePurpose purpose, List<ServiceName> services, ServiceOrder order) {
         probes.after(purpose, services, () -> services.stream()
-                .flatMap(service -> new SightingRules(context, service).hung().stream()).findFirst()
+                .flatMap(service -> new SightingRules(context, service).unanswered(0).stream()).findFirst()
                 .ifPresentOrElse(why -> refuse(client, ServiceResult.FAILURE, why), () -> carryOut(client, order)));
     }
 
@@ -70,7 +70,7 @@ final class OrderRequests {
         var purpose = order.resuming() ? ProbePurpose.RESUME_PREVIEW : ProbePurpose.SURVEY;
         probes.after(purpose, services, () -> end(client,
                 probes.reachAll() ? new Answer(ServiceResult.SUCCESS, 0, "") : new Answer(ServiceResult.WARNING, 0,
-                        "probes need quorum, and release 0.5.0 on all members")));
+                        "probes need quorum")));
     }
 
     private void carryOut(long client, ServiceOrder order) {
@@ -90,6 +90,7 @@ final class OrderRequests {
             case ServiceOrder.Ban ban -> ban(client, ban);
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
             case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);
+            case ServiceOrder.Overrule(var service, int node) -> overrule(client, service, node);
             case ServiceOrder.RestartResource(var service, var name) ->
                     forResource(client, service, name, Kind.RESTART);
             case ServiceOrder.SetManaged(var service, var name, boolean managed) ->
@@ -131,6 +132,20 @@ final class OrderRequests {
             long now = Math.max(context.wallSeconds(), context.attributes().orders().time());
             send(client, ban.service(), ban.node(),
                     new OrderCall(Kind.BAN, ban.seconds() == 0 ? 0 : now + ban.seconds()));
+        }
+    }
+
+    private void overrule(long client, ServiceName service, int node) {
+        if (!context.isConfigured(node)) {
+            refuse(client, ServiceResult.NO_NODE, "name a node of cluster.conf");
+        } else if (!probes.sightings().allIdentify()) {
+            refuse(client, ServiceResult.FAILURE, "a member runs release 0.5.0, which cannot overrule a finding; finish"
+                    + " the upgrade first");
+        } else if (isDeclared(service) && probes.sightings().toOverrule(service, node).isEmpty()) {
+            refuse(client, ServiceResult.INVALID, "the probes have found nothing of " + service + " on "
+                    + context.nameOf(node));
+        } else {
+            send(client, service, node, Kind.OVERRULE);
         }
     }
 
@@ -203,7 +218,7 @@ final class OrderRequests {
     }
 
     private void answered(long client, ServiceName service, int node, OrderCall call, Answer answer) {
-        boolean lasts = call.kind() != Kind.RESTART && call.kind() != Kind.RESET_FAILURES;
+        boolean lasts = !List.of(Kind.RESTART, Kind.RESET_FAILURES, Kind.OVERRULE).contains(call.kind());
         if (answer.result() == ServiceResult.NO_NODE && call.kind() != Kind.RESTART
                 && context.members().takesPart()) {
             // The member that was to answer has gone. The others may have applied the order, which does no harm twice.

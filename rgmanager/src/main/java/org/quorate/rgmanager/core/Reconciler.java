@@ -310,6 +310,10 @@ final class Reconciler {
     }
 
     private void carryOut(ServiceName service, Target target) {
+        if (target.starts() && context.isProbeDue(service)) {
+            context.startProbes().request(service);
+            return;
+        }
         if (context.central()) {
             events.due(service);
             return;

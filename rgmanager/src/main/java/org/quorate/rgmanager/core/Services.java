@@ -391,7 +391,7 @@ public final class Services {
         context.history().keep(context.services());
         records.remember();
         orders.withdrawRemoved(old);
-        probes.sightings().configured(old);
+        probes.configured(old);
         readiness.survey();
         endRetryDelays(old);
         orders.removed(old.declared().stream().filter(service -> !context.configuration().has(service)));

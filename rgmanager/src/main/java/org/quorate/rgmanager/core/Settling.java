@@ -166,7 +166,8 @@ final class Settling {
         boolean stuck = owner != 0 && (!context.isOnline(owner) || context.isMaintained(owner)
                 || context.ban(service, owner).isPresent());
         var seen = new SightingRules(context, service);
-        boolean stray = !record.is(DISABLED) && !record.frozen() && seen.againstGrowth().isPresent()
+        boolean stray = !record.is(DISABLED) && !record.frozen()
+                && seen.againstRestart().or(seen::hung).isPresent()
                 && seen.strays().noneMatch(copy -> context.isHandsOff(copy.node()));
         if (record.is(FAILED) || stuck || stray) {
             return new Answer(ServiceResult.WARNING, 0, words(service));

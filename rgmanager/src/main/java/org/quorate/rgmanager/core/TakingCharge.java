@@ -32,10 +32,11 @@ record TakingCharge(CoreContext context, Probes probes) {
             case RgRequest.Act act when !context.declared().contains(act.service()) -> then.run();
             case RgRequest.Act act when isResume(act) ->
                     probes.after(ProbePurpose.RESUME, probes.withDependents(act.service()), then);
-            case RgRequest.Act act when isStart(act) -> beforeStart(act.service(), then, cancelled);
-            // The administrator may have just removed it.
-            case RgRequest.Act act when startsAgain(act) && rules(act).strays().findAny().isPresent() ->
-                    probes.after(ProbePurpose.SURVEY, List.of(act.service()), then);
+            case RgRequest.Act act when isStart(act) -> probes.after(ProbePurpose.ORDER,
+                    probes.withDependents(act.service()), unlessStopped(act.service(), then, cancelled));
+            case RgRequest.Act act when startsAgain(act) && context.record(act.service()).is(STARTED)
+                    && context.isOnline(context.record(act.service()).owner()) ->
+                    probes.beforeRestart(act.service(), unlessStopped(act.service(), then, cancelled));
             case RgRequest.SetLock(boolean locked) when !locked && context.records().locked() ->
                     probes.after(ProbePurpose.ORDER, context.declared().stream()
                             .filter(service -> context.record(service).is(STOPPED)).toList(), then);
@@ -43,16 +44,16 @@ record TakingCharge(CoreContext context, Probes probes) {
         }
     }
 
-    private void beforeStart(ServiceName service, Runnable then, Consumer<RgReply> cancelled) {
+    private Runnable unlessStopped(ServiceName service, Runnable then, Consumer<RgReply> cancelled) {
         long version = context.records().version(service);
-        probes.after(ProbePurpose.ORDER, probes.withDependents(service), () -> {
+        return () -> {
             var intent = context.note(service).intent();
             if (version != context.records().version(service) && (intent == Intent.DISABLE || intent == Intent.STOP)) {
                 cancelled.accept(new RgReply.Ended(ServiceResult.INVALID, 0, service + " was stopped meanwhile"));
             } else {
                 then.run();
             }
-        });
+        };
     }
 
     /** The answer to a request that must not be carried out. A service is not stopped if it could not start again. */
@@ -61,12 +62,12 @@ record TakingCharge(CoreContext context, Probes probes) {
         var rules = rules(act);
         Optional<String> why = Optional.empty();
         if (isResume(act)) {
-            why = rules.hung();
+            why = rules.unanswered(record.owner());
         } else if (isStart(act)) {
             why = rules.againstTakingCharge(act.target()).or(() -> againstTarget(act));
         } else if (startsAgain(act) && record.is(STARTED) && !record.frozen()) {
             boolean joinsCopy = act.request() == ServiceRequest.RELOCATE && act.target() != 0;
-            why = joinsCopy ? againstTarget(act) : rules.againstResourceStarts();
+            why = joinsCopy ? againstTarget(act) : rules.againstRestart();
         }
         return why.map(text -> new Answer(ServiceResult.FAILURE, record.owner(), text));
     }
@@ -83,6 +84,7 @@ record TakingCharge(CoreContext context, Probes probes) {
         return rules.all().filter(_ -> act.request() == ServiceRequest.ENABLE
                         || act.request() == ServiceRequest.UNFREEZE)
                 .filter(seen -> !seen.is(Sighting.Kind.START_FAILED, Sighting.Kind.VACATED))
+                .filter(seen -> !seen.has(Sighting.Credence.DOUBTED, Sighting.Credence.NAMESAKE))
                 .filter(_ -> rules.adopter().isEmpty()).findFirst().map(rules::advice).orElse("");
     }
 

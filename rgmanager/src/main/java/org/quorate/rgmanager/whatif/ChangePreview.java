@@ -19,10 +19,12 @@ import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.ProbeExemption;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.whatif.Plan;
@@ -185,12 +187,15 @@ public final class ChangePreview {
         var idle = end.records().stream().map(VersionedRecord::record)
                 .filter(record -> record.frozen() || record.is(ServiceState.DISABLED)).map(ServiceRecord::name)
                 .collect(Collectors.toSet());
-        end.sightings().filter(seen -> !known.contains(seen) && !seen.is(Sighting.Kind.START_FAILED)).forEach(seen -> {
-            boolean blocks = (seen.kind().isStray() || seen.is(Sighting.Kind.HUNG))
-                    && !idle.contains(seen.service()) && !cluster.isHandsOff(seen.node());
-            (blocks ? risks : remarks).add(seen.words(next.nameOf(seen.node()))
-                    + (blocks && seen.kind().isStray() ? "; stop or unmount it there first" : ""));
-        });
+        end.sightings().filter(seen -> !known.contains(seen) && !seen.is(Sighting.Kind.START_FAILED))
+                .flatMap(seen -> SightingRules.judge(next, seen).stream()).forEach(seen -> {
+                    String node = next.nameOf(seen.node());
+                    boolean blocks = SightingRules.objects(seen) && !idle.contains(seen.service())
+                            && !cluster.isHandsOff(seen.node());
+                    (blocks ? risks : remarks).add(seen.words(node) + (blocks ? "; "
+                            + (seen.kind().isStray() ? "stop or unmount it" : "repair it") + " there first. If that is"
+                            + " wrong, give it " + ProbeExemption.setting(node) + ", at the risk of two copies" : ""));
+                });
     }
 
     /** A service is compared by the definition that it, or one of its instances, runs by. */

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.WalkStep;
@@ -19,7 +22,7 @@ record DraftProber(String node, Path agentFolder) {
     List<DraftProbe> probe(AddedResources added) throws IOException, InterruptedException {
         var found = new ArrayList<DraftProbe>();
         try (var threads = Executors.newFixedThreadPool(Math.max(1, added.next().slots().limit()))) {
-            for (var result : threads.invokeAll(added.all()
+            for (var result : threads.invokeAll(added.on(node)
                     .<Callable<Optional<DraftProbe>>>map(use -> () -> probe(use)).toList())) {
                 result.get().ifPresent(found::add);
             }
@@ -34,15 +37,17 @@ record DraftProber(String node, Path agentFolder) {
         if (call.isEmpty()) {
             return Optional.empty();
         }
-        int code = exitCode(call.get().asProbe());
-        return Optional.of(new DraftProbe(node, use.path(), code))
-                .filter(_ -> code == DraftProbe.TIMED_OUT || !AddedResources.isInactive(use, code));
+        var identity = new AtomicReference<>(Identity.UNKNOWN);
+        int code = exitCode(call.get().asProbe().identifying(), line -> Identity.ofLine(line).ifPresent(identity::set));
+        return Optional.of(new DraftProbe(node, use.path(), code, identity.get().text())).filter(_ ->
+                code == DraftProbe.TIMED_OUT || !AddedResources.isInactive(use, code) || identity.get().isKnown());
     }
 
-    private int exitCode(WalkStep.RunAgent call) throws InterruptedException {
+    private int exitCode(WalkStep.RunAgent call, Consumer<String> output) throws InterruptedException {
         try {
-            return ResourceAgentProcess.start(agentFolder, call, ProcessBuilder.Redirect.DISCARD)
-                    .await(call.timeout()).orElse(DraftProbe.TIMED_OUT);
+            var process = ResourceAgentProcess.start(agentFolder, call, ProcessBuilder.Redirect.PIPE);
+            process.logOutput(output);
+            return process.await(call.timeout()).orElse(DraftProbe.TIMED_OUT);
         } catch (IOException unusable) {
             return ResourceAgentProcess.NOT_INSTALLED;
         }

@@ -404,7 +404,7 @@ final class Rehearsal {
                 soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
             case ServicesEffect.TryArrival(var vm, long number) ->
                 soon(node, new ServicesEvent.ArrivalAnswered(vm, number, true, ""));
-            case ServicesEffect.RunTheAgent call when !Probes.serviceOf(call.service()).equals(call.service()) ->
+            case ServicesEffect.RunTheAgent call when Probes.isCaller(call.service()) ->
                 probe(node, call);
             case ServicesEffect.RunTheAgent call -> time.after(timing.agent(), () -> tell(node,
                     new ServicesEvent.AgentEnded(call.service(), call.agent().node(),

@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.whatif.StandInAgents.Call;
 import org.quorate.whatif.Remark;
@@ -53,7 +54,8 @@ final class RehearsedChanges {
 
     RehearsedChanges(ServiceConfiguration old, Function<ServiceName, ChangeCauses> causes, KnownFailures failures,
             SortedMap<ServiceName, Position> before, List<Sighting> sightings, Rehearsal ended) {
-        copies = sightings.stream().filter(seen -> seen.is(Sighting.Kind.WHOLE)).toList();
+        copies = sightings.stream().filter(seen -> seen.is(Sighting.Kind.WHOLE) && SightingRules.objects(seen))
+                .toList();
         vacated = sightings.stream().filter(seen -> seen.is(Sighting.Kind.VACATED)).map(Sighting::service).toList();
         this.old = old;
         this.causes = causes;

@@ -174,6 +174,12 @@ class OrdersTest {
             cluster.world.exitCodes.put("start script:plain on " + owner, 1);
             cluster.world.ask(cluster.world.node(owner),
                     new RgRequest.Act(ServiceRequest.RESTART, ServiceName.parse("plain"), 0, false));
+            cluster.world.calls.clear();
+            // The restart begins after its probes.
+            for (int step = 0; step < 1000 && cluster.world.calls.stream()
+                    .noneMatch(call -> call.agent().line().equals("[stop] script:plain")); step++) {
+                cluster.world.runUntil(cluster.world.now().plus(Duration.ofMillis(1)));
+            }
             cluster.world.runUntil(cluster.world.now().plus(Duration.ofMillis(millis)));
 
             long disable = cluster.world.ask(cluster.world.node(owner == 3 ? 2 : 3),

@@ -74,7 +74,8 @@ class OverloadTest {
 
         cluster.ask(cluster.record().owner(), ServiceRequest.RESTART, 0);
 
-        passUntil(() -> cluster.starts() == 2, Duration.ofMillis(1200));
+        // The order waits 3 s for its probes, which queue up behind those calls.
+        passUntil(() -> cluster.starts() == 2, Duration.ofMillis(3000 + 1200));
     }
 
     @Test

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.probe.AddedResources;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.whatif.Preview;
 import org.quorate.wire.internal.DraftProbe;
@@ -28,7 +28,11 @@ class ProbedDraftTest {
     }
 
     private static ServiceWorld started() {
-        var cluster = new ServiceWorld(false, OLD);
+        return started(OLD);
+    }
+
+    private static ServiceWorld started(String services) {
+        var cluster = new ServiceWorld(false, services);
         cluster.pass(30);
         cluster.act(ServiceRequest.RELOCATE, "a", 1);
         cluster.pass(30);
@@ -41,7 +45,7 @@ class ProbedDraftTest {
         n3 fs:disk 0, n3 script:app 0                     | 1 | it is adopted on n3 |
         n1 script:app 0, n2 script:app 0, n3 script:app 0 | 1 | it starts           |
         n3 fs:disk 0                                      | 1 | it stays down       | fs:disk is active on n3
-        n2 fs:disk -1                                     | 1 | it stays down       | has timed out on n2
+        n2 fs:disk -1                                     | 1 | it stays down       | or failed on n2
         n3 fs:disk 0                                      | 0 | autostart is off    |
         """)
     void aNewService(String probes, int autostart, String words, String obstacle) {
@@ -61,12 +65,24 @@ class ProbedDraftTest {
 
     @Test
     void aKnownStrayCopyOutlastsTheProbesOfTheUpdate() {
-        var cluster = started();
-        cluster.startByHand(2, "a", "script:old");
-        cluster.order(new ServiceOrder.Probe(List.of(), false));
+        String old = OLD.replace("<script name='old'/>", "<ip address='10.0.0.1'/>");
+        var cluster = started(old);
+        cluster.startByHand(2, "a", "ip:10.0.0.1");
+        cluster.probe();
 
-        assertThat(cluster.preview(Fixture.configuration(2, 3, OLD.replace("<script", DISK + "<script"))).getFirst()
+        assertThat(cluster.preview(Fixture.configuration(2, 3, old.replace("<ip", DISK + "<ip"))).getFirst()
                 .resources()).as("no start beside the copy").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uuid=shared, 1", "uuid=own, 0"})
+    void aDiskThatIsInUseElsewhereHoldsUpANewServiceUnlessItIsAnotherOne(String identity, int obstacles) {
+        var preview = started().preview(Fixture.configuration(2, 3, OLD + NEW.formatted(1)), List.of(
+                new DraftProbe("n1", "service:b/fs:disk", AgentExit.NOT_RUNNING, "uuid=shared"),
+                new DraftProbe("n3", "service:b/fs:disk", AgentExit.MISPLACED, identity)));
+
+        assertThat(preview.risks()).hasSize(obstacles).allMatch(line -> line.contains("__no_probe_on=\"n3\""));
+        assertThat(preview.services().getLast().why()).contains(obstacles == 0 ? "it starts" : "it stays down");
     }
 
     @Test
@@ -74,7 +90,8 @@ class ProbedDraftTest {
         String shared = "<service name='c'><script ref='s'/></service><service name='d'><script ref='s'/></service>";
 
         assertThat(new AddedResources(Fixture.configuration(1, 3, OLD), Fixture.configuration(2, 3,
-                "<resources><script name='s'/></resources>" + OLD.replace("<script", DISK + "<script") + shared)).all())
+                "<resources><script name='s'/></resources>" + OLD.replace("<script", DISK + "<script") + shared))
+                .on("n1"))
                 .map(TreeNode::path).containsExactly("service:a/fs:disk");
     }
 }

@@ -40,8 +40,7 @@ class SelfFenceTest {
         var other = cluster.world.node(cluster.record(DATA).owner() % 3 + 1);
         cluster.world.durations.put("stop ip:10.0.0.1", Duration.ofDays(1));
 
-        cluster.world.crashManager(other);
-        cluster.world.startManager(other);
+        cluster.world.powerCycle(other);
         cluster.pass(60);
 
         assertThat(cluster.log()).contains("timed out").doesNotContain("rebooting");

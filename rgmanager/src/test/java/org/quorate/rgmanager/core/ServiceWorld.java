@@ -31,6 +31,7 @@ import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.internal.DraftProbe;
+import org.quorate.wire.internal.Sighting;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
 final class ServiceWorld {
@@ -171,6 +172,24 @@ final class ServiceWorld {
     List<String> sightings() {
         return snapshotIn(ask(new RgRequest.SnapshotQuery())).sightings()
                 .map(seen -> seen.kind() + " on " + seen.node()).toList();
+    }
+
+    /** The findings of the probes as the verdict gets them, such as {@code NAMESAKE on 3}. */
+    List<String> findings() {
+        return world.facts(asker()).sightings().stream().filter(seen -> !seen.is(Sighting.Kind.START_FAILED))
+                .map(seen -> seen.credence() + " on " + seen.node()).toList();
+    }
+
+    /** Has all members probe, as {@code quorate check --now} does. */
+    void probe() {
+        assertThat(order(new ServiceOrder.Probe(List.of(), false)).result()).isEqualTo(ServiceResult.SUCCESS);
+    }
+
+    /** The starts since the calls were last cleared, such as {@code script:app}. */
+    List<String> starts() {
+        return world.calls.stream().map(call -> call.agent())
+                .filter(call -> call.operation().equals("start") && !call.type().equals("service"))
+                .map(call -> call.type() + ":" + call.name()).toList();
     }
 
     void check(int node, String name, boolean passes) {

@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -69,7 +70,8 @@ final class SimulatedAgents {
             int code = end(node, run, goesOn);
             if (node.life == life) {
                 node.tell(new ServicesEvent.AgentEnded(service, run.agent().node(), code,
-                        code == 0 ? "" : world.complaint, ServicesEvent.AgentEnded.Cause.EXITED));
+                        code == 0 ? "" : world.complaint, ServicesEvent.AgentEnded.Cause.EXITED,
+                        new Identity(told(world.identities, node, run).orElse(""))));
             }
         });
     }
@@ -99,7 +101,7 @@ final class SimulatedAgents {
         double failures = agent.operation().equals("stop") ? world.stopFailures : world.agentFailures;
         boolean runs = node.running.containsKey(service) && node.running.get(service).contains(agent.node());
         boolean answers = chance.nextDouble() >= failures;
-        boolean success = answers && (runs || !List.of("status", "probe").contains(agent.operation()));
+        boolean success = answers && (runs || !List.of("status", "monitor", "probe").contains(agent.operation()));
         int code = success ? 0 : answers ? NOT_RUNNING : 1;
         if (success && agent.operation().equals("stop") && goesOn) {
             stop(node, service, agent.node());

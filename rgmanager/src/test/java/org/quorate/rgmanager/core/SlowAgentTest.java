@@ -154,7 +154,7 @@ class SlowAgentTest {
         "DISABLE,status_child_max='2'"})
     void aRequestEndsARunningCheck(ServiceRequest request, String rm) {
         start(2, rm == null ? "" : rm);
-        hang("status script:job", FOREVER);
+        hang("status script:job on " + cluster.record().owner(), FOREVER);
         cluster.pass(12);
 
         long client = cluster.ask(cluster.record().owner(), request, 0);

@@ -66,10 +66,6 @@ class WorkByHandTest {
         return cluster.why("a").record().owner();
     }
 
-    private void checkNow() {
-        assertThat(cluster.order(new ServiceOrder.Probe(List.of(), false)).result()).isEqualTo(SUCCESS);
-    }
-
     @ParameterizedTest(name = "{4}")
     @CsvSource(delimiter = '|', textBlock = """
         # on n2            | on n3      | named | owner | because
@@ -92,7 +88,7 @@ class WorkByHandTest {
 
         assertThat(owner()).as(because).isEqualTo(owner);
         assertThat(ended.result()).isEqualTo(owner == 0 ? FAILURE : SUCCESS);
-        assertThat(ended.why()).matches(owner == 0 ? ".* on n2.* by hand" : "");
+        assertThat(ended.why()).matches(owner == 0 ? ".* on n[23].* by hand.*" : "");
         assertThat(calls()).noneMatch(call -> call.startsWith("[stop]"))
                 .doesNotContainAnyElementsOf(Stream.of(second.split(" ")).map(one -> "[start] " + one).toList());
     }
@@ -151,9 +147,10 @@ class WorkByHandTest {
 
     @Test
     void adoptsNothingOutsideARestrictedDomain() {
-        boot(service(APP).replace("domain='all'", "domain='pair'"));
+        boot(service("<ip address='10.0.0.1'/>").replace("domain='all'", "domain='pair'"));
         cluster.act(DISABLE, "a", 0);
-        cluster.startByHand(3, "a", "script:app");
+        cluster.startByHand(3, "a", "ip:10.0.0.1");
+
         assertThat(cluster.act(ENABLE, "a", 0).why()).contains("runs on n3");
     }
 
@@ -192,19 +189,32 @@ class WorkByHandTest {
 
     @Test
     void aRepairThatWaitedForAStrayCopyIsMadeWhenThatHasGone() {
-        boot(service(DISK + "<script name='app' __independent_subtree='1'/>"));
+        boot(service(DISK + "<ip address='10.0.0.1' __independent_subtree='1'/>"));
         pause(false, true);
-        world.node(1).running.get(A).removeIf(path -> path.endsWith("script:app"));
-        cluster.startByHand(3, "a", "script:app");
+        world.node(1).running.get(A).removeIf(path -> path.endsWith("ip:10.0.0.1"));
+        cluster.startByHand(3, "a", "ip:10.0.0.1");
         pause(false, false);
         cluster.pass(60);
-        assertThat(calls()).contains("[stop] script:app").doesNotContain("[start] script:app");
+        assertThat(calls()).contains("[stop] ip:10.0.0.1").doesNotContain("[start] ip:10.0.0.1");
 
         cluster.stopByHand(3, "a");
         cluster.pass(15);
 
-        assertThat(calls()).contains("[start] script:app").doesNotContain("[stop] fs:disk");
+        assertThat(calls()).contains("[start] ip:10.0.0.1").doesNotContain("[stop] fs:disk");
         assertThat(owner()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailedProgramThatSeemsToRunElsewhereDrawsItsServiceThere() {
+        boot(service(DISK + "<script name='app' __independent_subtree='1'/>"));
+        cluster.startByHand(3, "a", "script:app");
+        cluster.probe();
+
+        world.node(1).running.get(A).removeIf(path -> path.endsWith("script:app"));
+        cluster.pass(60);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(3);
+        assertThat(cluster.starts()).containsExactly("fs:disk");
     }
 
     @ParameterizedTest
@@ -310,17 +320,6 @@ class WorkByHandTest {
     }
 
     @Test
-    void noRoundIsSentToAManagerOfTheLastRelease() {
-        cluster = new ServiceWorld(central, service(APP));
-        cluster.world.withoutProbes.add(2);
-        cluster.pass(30);
-        cluster.act(DISABLE, "a", 0);
-        cluster.update(service(DISK + APP));
-        assertThat(cluster.act(ENABLE, "a", 0).result()).isEqualTo(SUCCESS);
-        assertThat(cluster.order(new ServiceOrder.Probe(List.of(), false)).why()).contains("release 0.5.0");
-    }
-
-    @Test
     void aStrayDiskIsFoundUnaskedAndHoldsEveryLaterStart() {
         boot(service(DISK + APP));
         cluster.startByHand(3, "a", "fs:disk");
@@ -343,7 +342,7 @@ class WorkByHandTest {
     void aFailoverJoinsAStrayProgram() {
         boot(service(APP).replace("name='all'", "name='all' nofailback='1'"));
         cluster.startByHand(3, "a", "script:app");
-        checkNow();
+        cluster.probe();
         world.crash(world.node(1));
         cluster.pass(60);
         assertThat(owner()).isEqualTo(3);
@@ -354,7 +353,7 @@ class WorkByHandTest {
     void aStrayCopyEndsWhenItsNodeIsFenced() {
         boot(service(DISK));
         cluster.startByHand(3, "a", "fs:disk");
-        checkNow();
+        cluster.probe();
         world.fencingFails = true;
         world.cutOff(world.node(3));
         cluster.pass(20);
@@ -379,7 +378,7 @@ class WorkByHandTest {
         pause(false, true);
         pause(false, false);
         cluster.act(DISABLE, "a", 0);
-        checkNow();
+        cluster.probe();
         assertThat(cluster.sightings()).as(because).isEmpty();
 
         assertThat(cluster.act(ENABLE, "a", 2).result()).isEqualTo(SUCCESS);
@@ -398,7 +397,7 @@ class WorkByHandTest {
     void aScriptOfSeveralServicesIsNotProbed() {
         boot("<resources>" + APP + "</resources><service name='a'><script ref='app'/></service>"
                 + "<service name='b' autostart='0'><script ref='app'/></service>");
-        checkNow();
+        cluster.probe();
         assertThat(world.probes).isEmpty();
     }
 
@@ -417,7 +416,7 @@ class WorkByHandTest {
         boot(service(DISK));
         cluster.act(DISABLE, "a", 0);
         world.durations.put("probe fs:disk on 3", Duration.ofHours(1));
-        assertThat(cluster.act(ENABLE, "a", 1).why()).contains("timed out on n3", "quorate service clear");
+        assertThat(cluster.act(ENABLE, "a", 1).why()).contains("timed out or failed on n3", "service overrule");
         assertThat(owner()).isZero();
 
         cluster.order(new ServiceOrder.ResetFailures(A));
@@ -454,7 +453,7 @@ class WorkByHandTest {
         Stream.of("app", "b").forEach(name -> world.durations.put("status script:" + name + " on 3",
                 Duration.ofSeconds(10)));
         var began = world.now();
-        checkNow();
+        cluster.probe();
         assertThat(began.until(world.now()).toSeconds()).isBetween(20L, 22L);
     }
 

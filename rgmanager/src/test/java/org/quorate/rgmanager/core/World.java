@@ -63,6 +63,8 @@ public final class World {
     boolean twoNode;
     /** Exit codes that agents are made to give, by "stop ip:10.0.0.1", or by "stop ip:10.0.0.1 on 2" for one node. */
     final Map<String, Integer> exitCodes = new TreeMap<>();
+    /** The identities that probes tell, by the same keys as {@link #exitCodes}. */
+    final Map<String, String> identities = new TreeMap<>();
     /** Agent calls that take this long, by the same keys as {@link #exitCodes}. */
     final Map<String, Duration> durations = new TreeMap<>();
     /** What people were told, by any node. */
@@ -74,8 +76,8 @@ public final class World {
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
     public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
-    /** The nodes whose managers report themselves as of release 0.4.0, and would not understand a probe. */
-    final SortedSet<Integer> withoutProbes = new TreeSet<>();
+    /** The nodes whose managers report themselves as of release 0.5.0. */
+    final SortedSet<Integer> ofLastRelease = new TreeSet<>();
     /** By node: until when its messages to the managers are held up. */
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
@@ -294,8 +296,8 @@ public final class World {
 
     private static GroupMessage.Report ofLastRelease(GroupMessage.Report own) {
         return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
-                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), 3, own.maintained(),
-                own.attributes(), null);
+                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), GroupMessage.Report.PROBES,
+                own.maintained(), own.attributes(), own.failbacks());
     }
 
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
@@ -303,9 +305,8 @@ public final class World {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        assert withoutProbes.isEmpty() || !(message instanceof GroupMessage.Probe) : "an unknown message is sent";
         var told = new ServicesEvent.Told(epoch, from.id, message instanceof GroupMessage.Summary(var rest, var parts)
-                && withoutProbes.contains(from.id) ? new GroupMessage.Summary(ofLastRelease(rest), parts) : message);
+                && ofLastRelease.contains(from.id) ? new GroupMessage.Summary(ofLastRelease(rest), parts) : message);
         for (Node to : membership.members()) {
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {

@@ -62,9 +62,9 @@ public sealed interface GroupMessage {
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained, AttributeReport attributes, List<OwedFailback> failbacks) implements Reporting {
-        /** The rules of a manager that knows {@link Probe}. */
+        /** The rules of a manager of release 0.5.0. */
         public static final int PROBES = 4;
-        /** The rules of a manager that also answers questions about its node's readiness. */
+        /** The rules of a manager that also tests its node's readiness, compares identities and overrules findings. */
         public static final int READINESS = 5;
 
         public Report {
@@ -199,13 +199,14 @@ public sealed interface GroupMessage {
     record ForceAttributes() implements GroupMessage {}
 
     /**
-     * All managers are to probe some services. It is sent only while all know it.
+     * All managers are to probe some services.
      *
-     * @param asker   node id; 0 for a round that all members want, which is made once however many ask
-     * @param id      tells the asker's rounds apart
-     * @param version the oldest version of cluster.conf to probe by
+     * @param asker    node id; 0 for a round that all members want, which is made once however many ask
+     * @param id       tells the asker's rounds apart
+     * @param version  the oldest version of cluster.conf to probe by
+     * @param restarts whether an order is about to stop these services and start them again; never from release 0.5.0
      */
-    record Probe(int asker, long id, ProbePurpose purpose, int version, List<ServiceName> services)
+    record Probe(int asker, long id, ProbePurpose purpose, int version, List<ServiceName> services, boolean restarts)
             implements GroupMessage {
         public Probe {
             services = List.copyOf(services);
@@ -219,13 +220,20 @@ public sealed interface GroupMessage {
     /**
      * The sender has probed, and has sent its sightings.
      *
-     * @param round    the number of the round within the epoch, from 1
-     * @param inactive the objects whose status checks have failed there, and so do not always succeed
-     * @param last     false if it needs the others' reports to judge its own readings, and reports again then
+     * @param round      the number of the round within the epoch, from 1
+     * @param inactive   the objects whose status checks have said there that they are stopped
+     * @param last       false if it needs the others' reports to judge its own readings, and reports again then
+     * @param suspect    the other answers of its status checks, each with its object
+     * @param identities by the name of its part, the identity of each inactive object that the sender may run
      */
-    record Probed(long round, List<String> inactive, boolean last) implements GroupMessage {
+    record Probed(long round, List<String> inactive, boolean last, List<String> suspect,
+            SortedMap<String, String> identities) implements GroupMessage {
+        /** Release 0.5.0 sends neither of the last two. */
         public Probed {
             inactive = inactive == null ? List.of() : List.copyOf(inactive);
+            suspect = suspect == null ? List.of() : List.copyOf(suspect);
+            identities = Collections.unmodifiableSortedMap(identities == null ? new TreeMap<>()
+                    : new TreeMap<>(identities));
         }
     }
 

@@ -40,7 +40,9 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         HANDS_OFF,
         HANDS_ON,
         /** The same, and the node is known to be off. */
-        RELEASE
+        RELEASE,
+        /** The finding on the node of the question is not to count. Release 0.5.0 cannot read this. */
+        OVERRULE
     }
 
     public OrderCall {

@@ -17,7 +17,9 @@ public enum ProbePurpose {
     /** A status check of resources that cannot be active here, which shows whether their agents ever say so. */
     CALIBRATION,
     /** The same so late that somebody may have started them by hand. */
-    LATE_CALIBRATION;
+    LATE_CALIBRATION,
+    /** The owner's look at the identities of its disks, volume groups and VM. It is never sent. */
+    IDENTITY;
 
     /** Whether the cluster is about to take charge. */
     public boolean takesCharge() {

@@ -82,9 +82,9 @@ public final class ReportExchange {
         return reports.values().stream().flatMap(report -> report.failbacks().stream()).toList();
     }
 
-    /** Whether no manager is of release 0.4.0, which does not probe. */
-    public boolean allProbe() {
-        return reports.values().stream().allMatch(report -> report.rules() >= Report.PROBES);
+    /** Whether no manager is of release 0.5.0, which reads only format 1 of the sightings. */
+    public boolean allIdentify() {
+        return reports.values().stream().allMatch(report -> report.rules() >= Report.READINESS);
     }
 
     /** The managers that answer questions about their nodes' readiness; those of release 0.5.0 do not. */

@@ -12,6 +12,7 @@ public final class AttributeNames {
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";
     private static final String LACK = OWN + "lack-";
+    private static final String IDENTITY = OWN + "identity-";
 
     private AttributeNames() {}
 
@@ -74,6 +75,15 @@ public final class AttributeNames {
     /** A stored value of the whole cluster: the node ids that had the instances beside the last primary. */
     public static String dataNodes(ServiceName service) {
         return OWN + "data-" + service;
+    }
+
+    /** A passing value of the whole cluster: the identity of a disk, volume group or VM on its last owner. */
+    public static String identity(String part) {
+        return IDENTITY + part;
+    }
+
+    public static boolean isIdentity(String name) {
+        return name.startsWith(IDENTITY);
     }
 
     /** Set by an agent that wants no instance on the node. */

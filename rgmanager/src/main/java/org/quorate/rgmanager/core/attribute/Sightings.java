@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,9 +22,16 @@ import org.quorate.wire.internal.Sighting;
  */
 public final class Sightings {
     private static final String PREFIX = "#seen-";
-    /** Format 1: kind, since, version, the resource with its spaces and percent signs escaped, and the output. */
-    private static final Pattern VALUE = Pattern.compile("1 (" + Stream.of(Sighting.Kind.values()).map(Enum::name)
-            .collect(Collectors.joining("|")) + ") (\\d{1,18}) (-?\\d{1,10}) ([^ ]*) (.*)", Pattern.DOTALL);
+    private static final String KINDS = Stream.of(Sighting.Kind.values()).map(Enum::name)
+            .collect(Collectors.joining("|"));
+    private static final String CREDENCES = Stream.of(Sighting.Credence.values()).map(Enum::name)
+            .collect(Collectors.joining("|"));
+    /**
+     * Format 1 has the kind, since, the version, the resource and the output. Format 2 has the credence and the list of
+     * {@code PATH=IDENTITY} before those. Release 0.5.0 ignores it.
+     */
+    private static final Pattern VALUE = Pattern.compile("(?:1|2 (" + CREDENCES + ") ([^ ]*)) (" + KINDS
+            + ") (\\d{1,18}) (-?\\d{1,10}) ([^ ]*) (.*)", Pattern.DOTALL);
 
     private final AttributeTable table;
     /** By service and the attribute's name; follows the table, and has no empty entry. */
@@ -44,10 +52,22 @@ public final class Sightings {
         return new ServiceName(name.split("-", 4)[3]);
     }
 
-    /** The passing value that holds a sighting. */
+    /** The passing value that holds a sighting, in the oldest format that can. */
     public static NodeAttribute attribute(Sighting seen) {
-        return passing(seen, "1 " + seen.kind() + " " + seen.since() + " " + seen.version() + " "
+        String format = seen.has(Sighting.Credence.FULL) && seen.found().isEmpty() ? "1"
+                : "2 " + seen.credence() + " " + seen.found().entrySet().stream()
+                        .map(one -> escaped(one.getKey()) + "=" + escaped(one.getValue()))
+                        .collect(Collectors.joining(","));
+        return passing(seen, format + " " + seen.kind() + " " + seen.since() + " " + seen.version() + " "
                 + seen.resource().replace("%", "%25").replace(" ", "%20") + " " + seen.output());
+    }
+
+    private static String escaped(String text) {
+        return text.replace("%", "%25").replace(" ", "%20").replace(",", "%2C").replace("=", "%3D");
+    }
+
+    private static String unescaped(String text) {
+        return text.replace("%3D", "=").replace("%2C", ",").replace("%20", " ").replace("%25", "%");
     }
 
     /** The passing value that withdraws it. */
@@ -64,9 +84,17 @@ public final class Sightings {
     public static Optional<Sighting> parse(String name, String value) {
         return Optional.of(name).filter(_ -> name.startsWith(PREFIX)).map(_ -> VALUE.matcher(value))
                 .filter(Matcher::matches).map(fields -> new Sighting(serviceOf(name),
-                        Integer.parseInt(name.split("-", 4)[2]), Sighting.Kind.valueOf(fields.group(1)),
-                        fields.group(4).replace("%20", " ").replace("%25", "%"), Long.parseLong(fields.group(2)),
-                        Integer.parseInt(fields.group(3)), fields.group(5)));
+                        Integer.parseInt(name.split("-", 4)[2]), Sighting.Kind.valueOf(fields.group(3)),
+                        unescaped(fields.group(6)), Long.parseLong(fields.group(4)), Integer.parseInt(fields.group(5)),
+                        fields.group(7), Sighting.Credence.valueOf(Objects.requireNonNullElse(fields.group(1), "FULL")),
+                        found(Objects.requireNonNullElse(fields.group(2), ""))));
+    }
+
+    private static SortedMap<String, String> found(String list) {
+        var found = new TreeMap<String, String>();
+        Stream.of(list.split(",")).map(one -> one.split("=", 2)).filter(pair -> pair.length == 2)
+                .forEach(pair -> found.put(unescaped(pair[0]), unescaped(pair[1])));
+        return found;
     }
 
     /** Any value of the table may have changed. */
@@ -109,10 +137,10 @@ public final class Sightings {
         return taken;
     }
 
-    /** The write that the disks need for an attribute. Only stray copies and failed starts outlast a cold start. */
+    /** The write that the disks need for an attribute. Only identified copies and failed starts outlast a restart. */
     public Optional<NodeAttribute> toStore(String name) {
         return Optional.of(NodeAttribute.of(0, name, true, current(name)
-                .filter(seen -> seen.kind().isStray() || seen.is(Sighting.Kind.START_FAILED))
+                .filter(seen -> seen.isIdentifiedCopy() || seen.is(Sighting.Kind.START_FAILED))
                 .map(seen -> attribute(seen).value()))).filter(write -> !table.has(write));
     }
 }

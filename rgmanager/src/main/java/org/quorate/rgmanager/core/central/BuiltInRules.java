@@ -44,8 +44,8 @@ public final class BuiltInRules {
                 welcomeAll();
                 yield each(concerned(event), 0, over);
             }
-            case CentralEvent.Configuration _, CentralEvent.Review _, CentralEvent.Due _ ->
-                each(concerned(event), 0, over);
+            case CentralEvent.Configuration _, CentralEvent.Review _ -> each(concerned(event), 0, over);
+            case CentralEvent.Due(var service) -> reconcile(service, () -> over.apply(ScriptCodes.SUCCESS));
             case CentralEvent.Service service ->
                 recover(service, _ -> each(concerned(event), service.is(RECOVERING) ? 1 : 0, over));
             case CentralEvent.User user -> requests.carryOut(user, over);
@@ -74,8 +74,13 @@ public final class BuiltInRules {
     }
 
     private EventStep each(List<ServiceName> services, int index, IntFunction<EventStep> then) {
-        return index == services.size() ? then.apply(ScriptCodes.SUCCESS)
-                : reconcile(services.get(index), () -> new EventStep.Then(() -> each(services, index + 1, then)));
+        if (index == services.size()) {
+            return then.apply(ScriptCodes.SUCCESS);
+        }
+        var service = services.get(index);
+        Supplier<EventStep> rest = () -> new EventStep.Then(() -> each(services, index + 1, then));
+        // The reconciler has it probed, and then brings it up as due.
+        return cluster.isProbeDue(service) && targets.of(service).starts() ? rest.get() : reconcile(service, rest);
     }
 
     /** Whether the recovery policy of a service has yet to be applied, which nothing may forestall. */

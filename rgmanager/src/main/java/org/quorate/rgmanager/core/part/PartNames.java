@@ -48,6 +48,17 @@ public final class PartNames {
         return objectOf(node).map(PartNames::partOf);
     }
 
+    /** The part whose identity its agent's probe tells: a disk, a volume group or a VM. */
+    public static Optional<Part> identified(TreeNode node) {
+        return exclusive(node).filter(part -> !part.isOfKind("ip") && node.resource().rule().probes());
+    }
+
+    /** Whether a probe can tell the object itself from a namesake. An address and an instance have none. */
+    public static boolean isIdentifiable(TreeNode node) {
+        return node.role() != Role.PLAIN || identified(node).isPresent()
+                || exclusive(node).filter(part -> part.isOfKind("ip")).isPresent();
+    }
+
     /** The volume group of a logical volume. The volume shares that lock, which keeps out the whole group. */
     public static Optional<Part> group(TreeNode node) {
         return objectOf(node).flatMap(ExclusiveObject::group).map(PartNames::partOf);

@@ -33,7 +33,7 @@ public record Rooms(ClusterState cluster, MemberChoice choice) {
     Optional<Room> find(ServiceName service) {
         var seen = new SightingRules(cluster, service);
         var online = cluster.online().stream().filter(node -> cluster.lack(service, node).isEmpty()).toList();
-        var unfailed = online.stream().filter(node -> seen.failedStart(node).isEmpty()).toList();
+        var unfailed = online.stream().filter(node -> seen.demerit(node).isEmpty()).toList();
         return find(service, unfailed).or(() -> unfailed.equals(online) ? Optional.empty() : find(service, online))
                 .or(() -> online.equals(cluster.online()) ? Optional.empty() : free(service, cluster.online()));
     }

@@ -59,7 +59,7 @@ final class Starts {
 
     /** The wait that comes before any choice of a node. */
     Optional<Target> obstacle() {
-        return lastingObstacle().or(this::retry).or(this::joiningMember).or(this::probe);
+        return lastingObstacle().or(this::retry).or(this::joiningMember);
     }
 
     private Optional<Target> lastingObstacle() {
@@ -69,19 +69,15 @@ final class Starts {
                 .or(this::doubt);
     }
 
-    /** With its first start, the cluster takes charge of a service. */
+    /** A first start and a retry are in no hurry, so they wait for the end of work by hand. */
     private Optional<Target> doubt() {
-        return hasRun() ? Optional.empty()
-                : new SightingRules(cluster, service).againstTakingCharge(0).map(Starts::forAdministrator);
+        var seen = new SightingRules(cluster, service);
+        return hasRun() && note.failedStarts().isEmpty() ? Optional.empty()
+                : seen.againstUnaskedStart().or(() -> seen.hung().filter(_ -> !hasRun())).map(Starts::forAdministrator);
     }
 
     private static Target forAdministrator(String advice) {
         return new Wait(Reason.SIGHTING, "an administrator: " + advice);
-    }
-
-    private Optional<Target> probe() {
-        return !hasRun() && targets.tracks().of(service).awaitsProbe()
-                ? Optional.of(new Wait(Reason.BUSY, "the probes of its disks on all members")) : Optional.empty();
     }
 
     private boolean hasRun() {

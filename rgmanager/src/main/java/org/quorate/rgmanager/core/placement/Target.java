@@ -25,6 +25,11 @@ public sealed interface Target {
                 && reason != Reason.BUSY && reason != Reason.FENCING;
     }
 
+    /** Whether it leads to a start. */
+    default boolean starts() {
+        return this instanceof Start || this instanceof Move || this instanceof MakeRoom;
+    }
+
     /** Whether something is being done, or is about to be. */
     default boolean isUnderWay() {
         return !isAtRest() || this instanceof Wait(var reason, _, _)

@@ -49,8 +49,6 @@ public final class Track {
     private boolean owned;
     /** The nodes to which a switchover has begun since {@link #reopen}, and has not succeeded. */
     private final SortedSet<Integer> tried = new TreeSet<>();
-    /** The number of unfinished probes that its first start waits for. */
-    private int probes;
     /** Whether the members were tested for the move that is due now. */
     private boolean tested;
 
@@ -174,18 +172,6 @@ public final class Track {
 
     boolean hasMigrationFailed() {
         return migrationFailed;
-    }
-
-    public void probeBegan() {
-        probes++;
-    }
-
-    public void probeEnded() {
-        probes--;
-    }
-
-    boolean awaitsProbe() {
-        return probes > 0;
     }
 
     public void write() {

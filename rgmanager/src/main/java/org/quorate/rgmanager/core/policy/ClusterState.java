@@ -132,6 +132,11 @@ public interface ClusterState {
         return List.of();
     }
 
+    /** Whether the members are to probe a service before a node is chosen for it, or before it is stopped to move. */
+    default boolean isProbeDue(ServiceName service) {
+        return false;
+    }
+
     /** The ban or the stray copy that keeps a service off a node; to be read behind the node's name. */
     default Optional<String> exclusion(ServiceName unit, int node) {
         return ban(unit, node).or(() -> new SightingRules(this, unit).against(node));

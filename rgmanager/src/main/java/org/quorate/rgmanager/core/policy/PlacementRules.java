@@ -57,6 +57,24 @@ public final class PlacementRules {
                 ? againstCompany(service, node).or(() -> unmet(service, node)) : Optional.empty());
     }
 
+    /**
+     * Whether a service could start on a node, were it not for its own sightings. It asks for none, so that they may
+     * depend on it.
+     *
+     * @param withLeaders whether its leaders may move there for it
+     */
+    boolean admits(ServiceName service, int node, boolean withLeaders) {
+        Predicate<ServiceName> comes = leader -> withLeaders && !records.apply(leader).frozen()
+                && cluster.unmanaged(leader).isEmpty() && failedStart(leader, node).isEmpty()
+                && cluster.sightings(leader).stream().noneMatch(SightingRules::objects) && admits(leader, node, true);
+        return cluster.online().contains(node) && !cluster.isMaintained(node)
+                && cluster.configuration().allows(service, node) && cluster.ban(service, node)
+                        .or(() -> awayFromLeader(service, node, comes)).or(() -> missingInstance(service, node))
+                        .or(() -> besideRival(service, node, _ -> false)).or(() -> failedRequirement(service, node))
+                        .or(() -> withoutCapacity(relations.of(service).needs, node))
+                        .or(() -> againstRoom(service, node)).isEmpty();
+    }
+
     /** Whether only the services that run on a node, or a stray copy, keep this one from it. */
     boolean lacksOnlyRoom(ServiceName service, int node) {
         return against(service, node).isPresent() && cluster.ban(service, node)

@@ -12,9 +12,10 @@ public record AddedResources(ServiceConfiguration old, ServiceConfiguration next
         return next.declared().stream().filter(service -> !old.parts(service).containsAll(next.parts(service)));
     }
 
-    public Stream<TreeNode> all() {
+    /** Those that the named node probes. */
+    public Stream<TreeNode> on(String node) {
         return services().flatMap(service -> ProbeScope.unshared(next, service)
-                .filter(use -> !old.parts(service).containsAll(next.partsOf(use.path()))));
+                .filter(use -> use.isProbedOn(node) && !old.parts(service).containsAll(next.partsOf(use.path()))));
     }
 
     /** Whether a probe's exit code says that the resource does not run. */

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probe;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probed;
+import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.Sighting.Credence;
 
 /**
  * Probes by all members. Each publishes its sightings before it says that it is done, so all are known when a round
@@ -39,8 +41,6 @@ final class ProbeRounds {
     private final Deque<Probe> shared = new ArrayDeque<>();
     /** The number of rounds that have begun in this epoch; the same on all members. */
     private long begun;
-    /** Whether all managers of the last agreement know the messages. */
-    private boolean understood;
     /** Whether a request was added since the last {@link #look} began. */
     private boolean asked;
 
@@ -50,6 +50,8 @@ final class ProbeRounds {
         private final Runnable then;
         /** When to send the request; empty once it was sent or heard in this epoch. */
         private Optional<Moment> sendAt = Optional.empty();
+        /** When to go on without the answers; empty for never. */
+        private Optional<Moment> limit = Optional.empty();
 
         Wanted(Probe request, Runnable then) {
             this.request = request;
@@ -67,7 +69,10 @@ final class ProbeRounds {
         /** The members that have reported, each with whether that was its last word. */
         private final SortedMap<Integer, Boolean> heard = new TreeMap<>();
         /** This node's readings of each service that it has probed. */
-        private final SortedMap<ServiceName, List<Reading>> readings = new TreeMap<>();
+        private final SortedMap<ServiceName, Evidence> own = new TreeMap<>();
+        /** The credences that those readings had when they were published. */
+        private final SortedMap<ServiceName, List<Optional<Credence>>> published = new TreeMap<>();
+        private final RoundReports others = new RoundReports();
         /** Only moves forward. */
         private Stage stage = Stage.AWAITS_UPDATE;
         /** The number of this node's probes that have not ended. */
@@ -91,6 +96,14 @@ final class ProbeRounds {
         asked = true;
     }
 
+    /** Waits only so long for a request, if this manager still does. Its round goes on. */
+    void limit(Probe request, Duration most) {
+        wanted.stream().filter(one -> one.request.equals(request)).forEach(one -> {
+            one.limit = Optional.of(context.now().plus(most));
+            context.wake(most, new ServicesEvent.RecoveryDue());
+        });
+    }
+
     boolean hasNewRequests() {
         return asked;
     }
@@ -108,8 +121,7 @@ final class ProbeRounds {
         return wanted.stream().map(one -> one.request);
     }
 
-    void agreed(boolean allProbe) {
-        understood = allProbe;
+    void agreed() {
         open.clear();
         shared.clear();
         begun = 0;
@@ -137,12 +149,15 @@ final class ProbeRounds {
         if (round != null) {
             round.heard.put(from, report.last());
             report.inactive().forEach(prober.credibility()::wasInactiveElsewhere);
+            if (from != context.self() && round.stage != Stage.DONE) {
+                round.others.add(report);
+            }
         }
     }
 
     /** Whether a round can be had, now or once the managers agree. */
     boolean arePossible() {
-        return prober.mayProbe() && (!context.agreed() || understood);
+        return prober.mayProbe();
     }
 
     void look() {
@@ -150,6 +165,7 @@ final class ProbeRounds {
         if (wanted.isEmpty() && open.isEmpty()) {
             return;
         }
+        end(one -> one.limit.filter(limit -> !context.now().isBefore(limit)).isPresent());
         if (!arePossible()) {
             open.clear();
             end(_ -> true);
@@ -171,7 +187,6 @@ final class ProbeRounds {
     }
 
     private void advance(long number, Round round) {
-        var credibility = prober.credibility();
         boolean current = prober.newest().version() >= round.request.version();
         if (round.stage == Stage.AWAITS_UPDATE && (current || !context.now().isBefore(round.deadline))) {
             if (!current) {
@@ -181,37 +196,37 @@ final class ProbeRounds {
             probe(round, Stage.PROBING, round.request.services());
         }
         if (round.stage == Stage.PROBING && round.running == 0) {
-            var inactive = round.readings.values().stream().flatMap(List::stream)
-                    .filter(reading -> reading.is(Reading.State.INACTIVE) && Credibility.isInQuestion(reading.use()))
-                    .map(Reading::object).toList();
-            round.readings.values().removeIf(readings -> readings.stream()
-                    .noneMatch(reading -> reading.is(Reading.State.ACTIVE)));
-            round.stage = round.readings.isEmpty() ? Stage.DONE : Stage.AWAITS_OTHERS;
-            context.tell(new Probed(number, inactive, round.stage == Stage.DONE));
+            var report = RoundReports.of(number, round.own.values());
+            round.stage = report.last() ? Stage.DONE : Stage.AWAITS_OTHERS;
+            context.tell(report);
         }
         if (round.stage == Stage.AWAITS_OTHERS && round.heard.keySet().containsAll(context.online())) {
-            probe(round, Stage.CONCLUDING, round.readings.keySet().stream()
-                    .filter(service -> round.readings.get(service).stream().anyMatch(credibility::proves)).toList());
+            round.own.values().forEach(round.others::applyTo);
+            probe(round, Stage.CONCLUDING, round.own.keySet().stream()
+                    .filter(service -> !round.own.get(service).credences().equals(round.published.get(service)))
+                    .toList());
         }
         if (round.stage == Stage.CONCLUDING && round.running == 0) {
             round.stage = Stage.DONE;
-            context.tell(new Probed(number, List.of(), true));
+            context.tell(new Probed(number, List.of(), true, List.of(), new TreeMap<>()));
         }
         if (round.stage == Stage.DONE
                 && context.online().stream().allMatch(node -> round.heard.getOrDefault(node, false))) {
             open.remove(number);
+            context.startProbes().probed(round.request.services());
             end(one -> one.request.equals(round.request));
         }
     }
 
-    /** Of the readings, a round keeps those that others need, and those that need the others. */
+    /** An owner first tells the identities that the others need for their own readings. */
     private void probe(Round round, Stage stage, List<ServiceName> services) {
+        var owed = services.stream().filter(prober::owesIdentity).toList();
         round.stage = stage;
-        round.running = services.size();
-        services.forEach(service -> prober.probe(service, round.request.purpose(), readings -> {
-            round.readings.put(service, readings.stream()
-                    .filter(reading -> reading.is(Reading.State.INACTIVE) || prober.credibility().isOpen(reading))
-                    .toList());
+        round.running = owed.size() + services.size();
+        owed.forEach(service -> prober.probe(service, ProbePurpose.IDENTITY, _ -> round.running--));
+        services.forEach(service -> prober.probe(service, round.request.purpose(), evidence -> {
+            round.own.put(service, evidence);
+            round.published.put(service, evidence.credences());
             round.running--;
         }));
     }

@@ -13,15 +13,22 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.rgmanager.core.worker.Worker;
+import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Sighting;
+import org.quorate.wire.internal.Sighting.Credence;
 
 /** The probes that nobody has asked for. A budget keeps their cost the same however many services there are. */
 final class ProbeSchedule {
@@ -30,7 +37,14 @@ final class ProbeSchedule {
     private static final int MOST_SAVED = 30;
 
     private final CoreContext context;
+    private final Workers workers;
     private final Prober prober;
+    /** The services that this node has stopped since the last tick, and whose calibration has waited. */
+    private final SortedSet<ServiceName> justStopped = new TreeSet<>();
+    /** The services that run here, and whose identities had no budget, oldest first. */
+    private final SequencedSet<ServiceName> unidentified = new LinkedHashSet<>();
+    /** The services of unfenced nodes that the present pass over those has not reached. */
+    private final Deque<ServiceName> stranded = new ArrayDeque<>();
     /** The services whose calibration had no budget, oldest first. */
     private final SequencedSet<ServiceName> uncalibrated = new LinkedHashSet<>();
     /** The services that the present routine pass has not reached. */
@@ -39,37 +53,83 @@ final class ProbeSchedule {
     private int budget = MOST_SAVED;
     /** The next routine pass does not begin before this. */
     private Moment nextPass;
+    /** Whether a service with programs has started here since the last tick. */
+    private boolean started;
+    /** Whether a failed node was not fenced at the last tick. */
+    private boolean hadVictims;
 
-    ProbeSchedule(CoreContext context, Prober prober) {
+    ProbeSchedule(CoreContext context, Workers workers, Prober prober) {
         this.context = context;
+        this.workers = workers;
         this.prober = prober;
         nextPass = context.now();
     }
 
     /** This manager has joined, after it had stopped these services on its node. */
     void joined(Predicate<ServiceName> cleaned) {
-        // A false stray copy holds up its service, so those come first.
+        context.declared().stream().filter(cleaned).forEach(this::noteStop);
+        // A false stray copy holds up orders, so those come first.
         context.declared().stream().filter(cleaned).sorted(Comparator.comparing(service -> standing(service).isEmpty()))
                 .forEach(this::calibrateUnlessStarting);
+        context.declared().stream().filter(cleaned.negate()).forEach(uncalibrated::add);
         context.declared().stream().filter(service -> standing(service).isPresent())
                 .forEach(service -> prober.probe(service, ProbePurpose.SURVEY));
+    }
+
+    private void noteStop(ServiceName service) {
+        prober.scope(service, ProbePurpose.CALIBRATION).unshared().forEach(prober.credibility()::stopped);
     }
 
     /** A record was replaced. */
     void written(ServiceRecord before, ServiceRecord record) {
         var service = context.configuration().replicated().serviceOf(record.name());
-        boolean stoppedHere = before.holder() == context.self() && record.holder() != context.self();
-        if (standing(service).filter(ProbeSchedule::isUrgent).isPresent() && stoppedHere) {
+        boolean leftHere = before.holder() == context.self() && record.holder() != context.self();
+        if (leftHere && standing(service).isPresent()) {
             prober.probe(service, ProbePurpose.SURVEY);
-        } else if (stoppedHere && before.is(STOPPING, RECOVERABLE) && service.equals(record.name())) {
-            prober.scope(service, ProbePurpose.CALIBRATION).unshared().forEach(prober.credibility()::stopped);
-            if (record.is(DISABLED) || context.note(service).intent() == Intent.STOP) {
-                // Work by hand may follow at once.
-                prober.probe(service, ProbePurpose.CALIBRATION);
-            }
-        } else if (before.is(STARTING) && record.is(STARTED) && service.equals(record.name())
-                && standing(service).isEmpty()) {
+        } else if (service.equals(record.name())) {
+            follow(before, record, leftHere);
+        }
+    }
+
+    private void follow(ServiceRecord before, ServiceRecord record, boolean leftHere) {
+        var service = record.name();
+        if (leftHere && before.is(STOPPING, RECOVERABLE)) {
+            stoppedHere(service, record);
+        } else if (before.is(STARTING) && record.is(STARTED) && record.owner() == context.self()) {
+            startedHere(service);
+        } else if (before.is(STARTING) && record.is(STARTED) && standing(service).isEmpty()) {
+            justStopped.remove(service);
             calibrate(service);
+        } else if (before.is(STOPPING) && record.owner() == 0 && budget > 0
+                && standing(service).filter(seen -> seen.has(Credence.DOUBTED)).isPresent()) {
+            // It may have been an echo of the service, and must not hide a copy that is started next.
+            spend(service, ProbePurpose.SURVEY);
+        }
+    }
+
+    /** Work by hand may follow at once, unless the same request goes on to start the service. */
+    private void stoppedHere(ServiceName service, ServiceRecord record) {
+        noteStop(service);
+        var note = context.note(service);
+        if (record.is(DISABLED) || note.intent() == Intent.STOP || note.failedStarts().containsKey(context.self())
+                || !context.central() && workers.find(service).filter(Worker::hasRequests).isEmpty()) {
+            prober.probe(service, ProbePurpose.CALIBRATION);
+        } else {
+            justStopped.add(service);
+        }
+    }
+
+    private void startedHere(ServiceName service) {
+        var scope = prober.scope(service, ProbePurpose.IDENTITY);
+        if (context.configuration().root(service).stream().flatMap(TreeNode::subtree).anyMatch(use ->
+                !context.configuration().partsOf(use.path()).isEmpty() && !PartNames.isIdentifiable(use))) {
+            prober.credibility().started();
+            started = true;
+        }
+        if (budget > 0) {
+            spend(service, ProbePurpose.IDENTITY);
+        } else if (!prober.resources(scope).isEmpty()) {
+            unidentified.add(service);
         }
     }
 
@@ -96,12 +156,18 @@ final class ProbeSchedule {
                 .filter(seen -> seen.node() == context.self() && isUrgent(seen) && !prober.isProbing(seen.service()))
                 .forEach(seen -> prober.probe(seen.service(), ProbePurpose.SURVEY));
         budget = Math.min(MOST_SAVED, budget + CALLS_PER_TICK);
-        if (pass.isEmpty() && !context.now().isBefore(nextPass)) {
-            nextPass = context.now().plus(ROUTINE);
-            pass.addAll(context.declared());
+        while (!justStopped.isEmpty()) {
+            calibrate(justStopped.removeFirst());
         }
-        while (budget > 0 && !pass.isEmpty()) {
-            spend(pass.remove(), ProbePurpose.ROUTINE);
+        watchStranded();
+        while (budget > 0 && !unidentified.isEmpty()) {
+            spend(unidentified.removeFirst(), ProbePurpose.IDENTITY);
+        }
+        goOnWithPass();
+        if (started) {
+            // Its programs may make the checks of other services pass.
+            uncalibrated.addAll(context.declared());
+            started = false;
         }
         while (budget > 0 && !uncalibrated.isEmpty()) {
             var service = uncalibrated.removeFirst();
@@ -111,9 +177,37 @@ final class ProbeSchedule {
         }
     }
 
-    /** Whether a sighting holds something up, so that its end has to be noticed soon. */
-    private static boolean isUrgent(Sighting seen) {
-        return seen.kind().isStray() || seen.is(Sighting.Kind.VACATED, Sighting.Kind.HUNG);
+    /** A failover waits for no probe. But while its fencing is overdue, somebody may start the service by hand. */
+    private void watchStranded() {
+        var victims = context.victims();
+        if (victims.isEmpty()) {
+            stranded.clear();
+        } else if (hadVictims && stranded.isEmpty()) {
+            context.declared().stream().filter(service -> victims.contains(context.record(service).owner()))
+                    .forEach(stranded::add);
+        }
+        hadVictims = !victims.isEmpty();
+        while (budget > 0 && !stranded.isEmpty()) {
+            spend(stranded.remove(), ProbePurpose.SURVEY);
+        }
+    }
+
+    private void goOnWithPass() {
+        if (pass.isEmpty() && !context.now().isBefore(nextPass)) {
+            nextPass = context.now().plus(ROUTINE);
+            pass.addAll(context.declared());
+        }
+        while (budget > 0 && !pass.isEmpty()) {
+            var service = pass.remove();
+            spend(service, prober.owesIdentity(service) ? ProbePurpose.IDENTITY
+                    : standing(service).isPresent() ? ProbePurpose.SURVEY : ProbePurpose.ROUTINE);
+        }
+    }
+
+    /** Whether the end of a sighting has to be noticed soon, because it holds something up or is overruled. */
+    private boolean isUrgent(Sighting seen) {
+        return seen.is(Sighting.Kind.VACATED) || seen.has(Credence.OVERRULED) || !seen.is(Sighting.Kind.START_FAILED)
+                && SightingRules.judge(context.configuration(), seen).map(SightingRules::objects).orElse(true);
     }
 
     private Optional<Sighting> standing(ServiceName service) {
@@ -122,7 +216,7 @@ final class ProbeSchedule {
 
     private void spend(ServiceName service, ProbePurpose purpose) {
         var scope = prober.scope(service, purpose);
-        if (!scope.isHeldHere()) {
+        if (scope.isHeldHere() == (purpose == ProbePurpose.IDENTITY)) {
             budget -= prober.resources(scope).size();
             prober.probe(service, purpose);
         }

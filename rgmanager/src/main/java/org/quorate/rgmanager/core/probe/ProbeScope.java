@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
@@ -18,7 +19,7 @@ import org.quorate.wire.internal.Sighting;
 record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName service, ProbePurpose purpose) {
     /** The resources that only one node may have. Several nodes may run what cluster.conf gives to several services. */
     Stream<TreeNode> unshared() {
-        return unshared(by, service);
+        return unshared(by, service).filter(this::isWanted);
     }
 
     static Stream<TreeNode> unshared(ServiceConfiguration by, ServiceName service) {
@@ -29,7 +30,34 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
     /** Those resources, and the ones that can be promoted. */
     Stream<TreeNode> candidates() {
         return Stream.concat(unshared(), by.root(instance()).stream().flatMap(TreeNode::subtree)
-                .filter(use -> use.role() == Role.REPLICA));
+                .filter(use -> use.role() == Role.REPLICA && isWanted(use)));
+    }
+
+    /** Whether cluster.conf lets a resource be probed here. An owner tells identities in any case. */
+    private boolean isWanted(TreeNode use) {
+        return purpose == ProbePurpose.IDENTITY || use.isProbedOn(by.nameOf(context.self()));
+    }
+
+    boolean mayRunHere() {
+        return by.allows(service, context.self());
+    }
+
+    /** Whether this node refuses each start of the service before it has called an agent. */
+    boolean lacksAnAgent() {
+        return by.root(service).flatMap(TreeNode::lacking).isPresent();
+    }
+
+    boolean hasAddress() {
+        return by.parts(service).stream().anyMatch(part -> part.isOfKind("ip"));
+    }
+
+    boolean runsElsewhere() {
+        return context.record(service).is(STARTED) && !isHeldHere();
+    }
+
+    /** Whether the owner has been found not to run the service any more. */
+    boolean wasVacated() {
+        return new SightingRules(context, service).hasVacated(context.record(service).owner());
     }
 
     ServiceName instance() {
@@ -46,6 +74,9 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
 
     /** Whether a candidate is probed now. Locks and status checks already cover what the cluster runs here. */
     boolean includes(TreeNode use) {
+        if (purpose == ProbePurpose.IDENTITY) {
+            return isHeldHere() && context.record(service).is(STARTED) && PartNames.identified(use).isPresent();
+        }
         if (use.role() == Role.REPLICA) {
             return includesRole();
         }

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.probe;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
@@ -27,11 +27,14 @@ final class Prober {
     private final CoreContext context;
     private final Workers workers;
     private final SightingWrites writes;
-    private final Credibility credibility = new Credibility();
+    private final Credibility credibility;
+    private final Identities identities;
     /** The probes of each service, by the name under which they call agents. The first runs; no entry is empty. */
     private final SortedMap<ServiceName, Deque<Run>> runs = new TreeMap<>();
     /** The first probes of their services that wait for {@code status_child_max}, oldest first. */
     private final Deque<Run> queued = new ArrayDeque<>();
+    /** The services with a finding whose identity only a round can compare, until {@link #takeUncompared}. */
+    private final SortedSet<ServiceName> uncompared = new TreeSet<>();
     /** The number of agent calls that have not ended. */
     private int calls;
     /** The newest configuration that this node has read; it may not be in use yet. */
@@ -41,7 +44,7 @@ final class Prober {
     private static final class Run {
         private final ProbeScope scope;
         /** Those who wait for the readings. */
-        private final List<Consumer<List<Reading>>> waiting = new ArrayList<>();
+        private final List<Consumer<Evidence>> waiting = new ArrayList<>();
         /** The resources without a reading; the first is being probed. */
         private final Deque<TreeNode> left = new ArrayDeque<>();
         /** The results since the probe last began. */
@@ -56,7 +59,10 @@ final class Prober {
         }
     }
 
-    Prober(CoreContext context, Workers workers, SightingWrites writes) {
+    Prober(CoreContext context, Workers workers, SightingWrites writes, Credibility credibility,
+            Identities identities) {
+        this.credibility = credibility;
+        this.identities = identities;
         this.context = context;
         this.workers = workers;
         this.writes = writes;
@@ -65,6 +71,22 @@ final class Prober {
 
     Credibility credibility() {
         return credibility;
+    }
+
+    Identities identities() {
+        return identities;
+    }
+
+    List<ServiceName> takeUncompared() {
+        var taken = List.copyOf(uncompared);
+        uncompared.clear();
+        return taken;
+    }
+
+    /** Whether this node runs a service, and has yet to tell the identity of one of its resources. */
+    boolean owesIdentity(ServiceName service) {
+        var scope = scope(service, ProbePurpose.IDENTITY);
+        return scope.isHeldHere() && resources(scope).stream().anyMatch(identities::isMissing);
     }
 
     ServiceConfiguration newest() {
@@ -82,7 +104,7 @@ final class Prober {
     /** The resources that a probe would look at. */
     List<TreeNode> resources(ProbeScope scope) {
         return scope.candidates().filter(use -> switch (scope.purpose()) {
-            case ORDER, RESUME, RESUME_PREVIEW, UPDATE, SURVEY -> true;
+            case ORDER, RESUME, RESUME_PREVIEW, UPDATE, SURVEY, IDENTITY -> true;
             // A program that outlived its stop by a moment has made its script look like one that always succeeds.
             case ROUTINE -> use.resource().rule().probes() || credibility.isAlwaysActive(use);
             case CALIBRATION, LATE_CALIBRATION -> credibility.needsCalibration(use);
@@ -103,7 +125,7 @@ final class Prober {
     }
 
     /** Probes a service and publishes the result. A probe that has begun is too old to count as this one. */
-    void probe(ServiceName service, ProbePurpose purpose, Consumer<List<Reading>> then) {
+    void probe(ServiceName service, ProbePurpose purpose, Consumer<Evidence> then) {
         if (!mayProbe()) {
             return;
         }
@@ -166,8 +188,9 @@ final class Prober {
         var scope = run.scope;
         var use = run.left.element();
         // Some agents tell the role of a running instance only in an ordinary check.
-        var call = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
+        var plain = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
                 ? WalkStep.RunAgent.of(use, "status", 0) : WalkStep.RunAgent.search(use)).orElseThrow().asProbe();
+        var call = scope.purpose() == ProbePurpose.ROUTINE ? plain : plain.identifying();
         var caller = Probes.caller(scope.service());
         if (use.role() == Role.REPLICA) {
             context.calls().beginFor(scope.instance(), caller, new PlanVariables(scope.by(), scope.service(),
@@ -189,7 +212,7 @@ final class Prober {
         if (run.abandoned) {
             makeWay(ended.service());
         } else {
-            run.readings.add(Reading.of(run.left.remove(), ended));
+            run.readings.add(credibility.interpret(Reading.of(run.left.remove(), ended)));
             next(run);
         }
         return true;
@@ -205,11 +228,15 @@ final class Prober {
             return;
         }
         run.readings.removeIf(reading -> !isToProbe(scope, reading.use()));
-        run.readings.forEach(reading ->
-                credibility.learn(reading, scope.purpose(), record.is(STARTED) && !scope.isHeldHere()));
-        conclude(new ProbeResult(scope, credibility, run.readings));
+        var evidence = new Evidence(scope, credibility, identities, run.readings);
+        if (scope.purpose() == ProbePurpose.IDENTITY) {
+            run.readings.forEach(identities::publish);
+        } else {
+            run.readings.forEach(reading -> credibility.learn(reading, scope));
+            conclude(new ProbeResult(scope, evidence));
+        }
         makeWay(Probes.caller(scope.service()));
-        run.waiting.forEach(then -> then.accept(run.readings));
+        run.waiting.forEach(then -> then.accept(evidence));
     }
 
     private void makeWay(ServiceName caller) {
@@ -234,6 +261,10 @@ final class Prober {
                 context.findings().certain(scope.service());
             }
             writes.probed(scope.standing(), result.sighting());
+            if (!scope.isHeldHere() && result.evidence().readings().stream().anyMatch(reading ->
+                    reading.is(Reading.State.ACTIVE, Reading.State.MISPLACED) && identities.takeUncompared(reading))) {
+                uncompared.add(scope.service());
+            }
         }
     }
 }

@@ -2,29 +2,35 @@ package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
-import org.quorate.rgmanager.core.placement.Track;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 
 /** All probing by this manager: the entry to this package. */
 public final class Probes {
     private static final String CALLER = " (probe)";
+    /** Further starts share a round. One that hangs must leave room for the others. */
+    private static final int MOST_ROUNDS_FOR_STARTS = 8;
+    private static final Duration BEFORE_RESTART = Duration.ofSeconds(3);
 
     private final CoreContext context;
+    private final Workers workers;
     private final SightingWrites sightings;
     private final Prober prober;
     private final ProbeRounds rounds;
@@ -39,15 +45,19 @@ public final class Probes {
     private int probedVersion;
     /** The id of this manager's latest round; only grows. */
     private long ids;
+    /** The unfinished rounds that this manager has asked for on behalf of starts. */
+    private int roundsForStarts;
     /** False only in a rehearsal, which keeps the sightings that it began with, and probes only for an update. */
     private boolean looks = true;
 
     public Probes(CoreContext context, Workers workers, AttributeWrites writes) {
         this.context = context;
-        sightings = new SightingWrites(context, workers, writes);
-        prober = new Prober(context, workers, sightings);
+        this.workers = workers;
+        var credibility = new Credibility();
+        sightings = new SightingWrites(context, workers, writes, credibility);
+        prober = new Prober(context, workers, sightings, credibility, new Identities(context, writes));
         rounds = new ProbeRounds(context, prober);
-        schedule = new ProbeSchedule(context, prober);
+        schedule = new ProbeSchedule(context, workers, prober);
         probedVersion = context.configuration().version();
     }
 
@@ -56,10 +66,15 @@ public final class Probes {
         return new ServiceName(service + CALLER);
     }
 
+    /** Whether an agent is called by the probes, and not by a service's worker. */
+    public static boolean isCaller(ServiceName caller) {
+        return caller.text().endsWith(CALLER);
+    }
+
     /** The service on whose behalf an agent is called. */
     public static ServiceName serviceOf(ServiceName caller) {
         String name = caller.text();
-        return name.endsWith(CALLER) ? new ServiceName(name.substring(0, name.length() - CALLER.length())) : caller;
+        return isCaller(caller) ? new ServiceName(name.substring(0, name.length() - CALLER.length())) : caller;
     }
 
     public void rehearse() {
@@ -72,7 +87,17 @@ public final class Probes {
 
     /** Runs {@code then} once all members have probed these services. */
     public void after(ProbePurpose purpose, List<ServiceName> services, Runnable then) {
-        ask(new GroupMessage.Probe(context.self(), ++ids, purpose, 0, services), then);
+        ask(new GroupMessage.Probe(context.self(), ++ids, purpose, 0, services, false), then);
+    }
+
+    /**
+     * Runs {@code then} before an order stops a running service to start it again. A service that hangs may make its
+     * probes hang too, so the order waits only briefly.
+     */
+    public void beforeRestart(ServiceName service, Runnable then) {
+        var request = new GroupMessage.Probe(context.self(), ++ids, ProbePurpose.SURVEY, 0, List.of(service), true);
+        ask(request, then);
+        rounds.limit(request, BEFORE_RESTART);
     }
 
     private void ask(GroupMessage.Probe request, Runnable then) {
@@ -103,7 +128,7 @@ public final class Probes {
         prober.offered(next);
         List<ServiceName> growing = next.version() <= probedVersion ? List.of()
                 : new AddedResources(context.configuration(), next).services().toList();
-        ask(new GroupMessage.Probe(0, 0, ProbePurpose.UPDATE, next.version(), growing), () -> {
+        ask(new GroupMessage.Probe(0, 0, ProbePurpose.UPDATE, next.version(), growing, false), () -> {
             probedVersion = Math.max(probedVersion, next.version());
             then.run();
         });
@@ -136,31 +161,47 @@ public final class Probes {
 
     /** All managers have reported. */
     public void agreed(ReportExchange complete) {
-        rounds.agreed(complete.allProbe());
+        rounds.agreed();
+        sightings.agreed(complete);
         var newcomers = complete.newcomers(context.self());
         if (looks && newcomers.contains(context.self())) {
             schedule.joined(cleaned::contains);
         }
         cleaned.clear();
-        if (!newcomers.isEmpty()) {
-            probeDisks();
-        }
     }
 
-    /** The stop at start-up does not find a disk that was mounted elsewhere while the whole cluster was down. */
-    private void probeDisks() {
-        var services = context.declared().stream().filter(service -> context.record(service).is(STOPPED)
-                && context.record(service).lastOwner() == 0
-                && context.configuration().parts(service).stream().anyMatch(part -> part.isOfKind("device"))).toList();
-        var tracks = services.stream().map(context.targets().tracks()::of).toList();
-        tracks.forEach(Track::probeBegan);
-        ask(new GroupMessage.Probe(0, 0, ProbePurpose.SURVEY, 0, services), () -> {
-            tracks.forEach(Track::probeEnded);
-            services.forEach(context::touchWithRelatives);
+    /** Another configuration is in use. */
+    public void configured(ServiceConfiguration old) {
+        sightings.configured(old);
+        var now = context.configuration();
+        var kept = now.declared().stream().flatMap(service -> now.parts(service).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+        prober.identities().forget(old.declared().stream().flatMap(service -> old.parts(service).stream())
+                .filter(part -> !kept.contains(part)).toList());
+    }
+
+    private boolean mayAskForStarts() {
+        return context.startProbes().hasRequests() && roundsForStarts < MOST_ROUNDS_FOR_STARTS;
+    }
+
+    private void askForStarts() {
+        var services = context.startProbes().takeRequests();
+        roundsForStarts++;
+        after(ProbePurpose.SURVEY, services, () -> {
+            roundsForStarts--;
+            context.startProbes().answered(services);
+            for (var service : services) {
+                context.touchWithRelatives(service);
+                workers.reviewPause(service);
+                workers.find(service).ifPresent(Worker::lookAtLock);
+            }
         });
     }
 
     public void heard(GroupMessage.Probe request) {
+        if (request.restarts()) {
+            request.services().forEach(context.startProbes()::probedForRestart);
+        }
         rounds.heard(request);
     }
 
@@ -171,6 +212,7 @@ public final class Probes {
     /** A record was replaced. */
     public void written(ServiceRecord before, GroupMessage.Write write) {
         sightings.written(before, write);
+        context.startProbes().written(before, write.record());
         if (looks) {
             written.add(() -> schedule.written(before, write.record()));
         }
@@ -190,7 +232,7 @@ public final class Probes {
 
     /** Whether {@link #look} has to run again in this event. */
     public boolean hasWork() {
-        return rounds.hasNewRequests() || !behindUpdate.isEmpty() && !holdsUpdate()
+        return rounds.hasNewRequests() || mayAskForStarts() || !behindUpdate.isEmpty() && !holdsUpdate()
                 || context.agreed() && context.attributes().sightings().hasChanged();
     }
 
@@ -204,6 +246,10 @@ public final class Probes {
         }
         while (!behindUpdate.isEmpty() && !holdsUpdate()) {
             behindUpdate.remove().run();
+        }
+        after(ProbePurpose.SURVEY, prober.takeUncompared(), () -> { });
+        if (mayAskForStarts()) {
+            askForStarts();
         }
         rounds.look();
         if (context.agreed()) {

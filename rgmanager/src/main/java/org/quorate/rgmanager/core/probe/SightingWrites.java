@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.change.ChangeScope;
@@ -20,6 +21,7 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.wire.internal.Sighting;
+import org.quorate.wire.internal.Sighting.Credence;
 import org.quorate.wire.internal.Sighting.Kind;
 
 /** The beginning and the end of each {@link Sighting}. */
@@ -28,38 +30,75 @@ public final class SightingWrites {
     private final Workers workers;
     private final AttributeWrites writes;
     private final Sightings sightings;
+    private final Credibility credibility;
+    /** Whether all managers of the last agreement read format 2. */
+    private boolean allIdentify = true;
 
-    SightingWrites(CoreContext context, Workers workers, AttributeWrites writes) {
+    SightingWrites(CoreContext context, Workers workers, AttributeWrites writes, Credibility credibility) {
+        this.credibility = credibility;
         this.context = context;
         this.workers = workers;
         this.writes = writes;
         sightings = context.attributes().sightings();
     }
 
+    /** All managers have reported. */
+    void agreed(ReportExchange complete) {
+        allIdentify = complete.allIdentify();
+    }
+
+    public boolean allIdentify() {
+        return allIdentify;
+    }
+
     /** A probe of this node has ended. */
-    void probed(Optional<Sighting> before, Optional<Sighting> now) {
+    void probed(Optional<Sighting> before, Optional<Sighting> found) {
         String here = context.nameOf(context.self());
+        var now = found.map(this::readableByAll);
         if (now.isEmpty()) {
-            before.filter(seen -> seen.kind().isStray()).ifPresent(seen -> new Decisions(context)
-                    .tell(seen.service(), "probe on " + here, "the stray copy has gone"));
+            before.filter(seen -> seen.kind().isStray() && SightingRules.objects(seen)).ifPresent(seen ->
+                    new Decisions(context).tell(seen.service(), "probe on " + here, "the stray copy has gone"));
             before.ifPresent(this::withdraw);
         } else if (!now.equals(before)) {
-            var seen = now.get();
-            new Decisions(context).tell(seen.service(), "probe on " + here,
-                    seen.words(here) + (seen.output().isEmpty() ? "" : ": " + seen.output()));
-            write(seen.node(), Sightings.attribute(seen));
+            var seen = found.orElseThrow();
+            new Decisions(context).tell(seen.service(), "probe on " + here, seen.words(here) + seen.details()
+                    .map(details -> ": " + details).orElse(""));
+            write(seen.node(), Sightings.attribute(now.get()));
         }
+    }
+
+    /** Release 0.5.0 has to know each copy that counts, and none that does not. */
+    private Sighting readableByAll(Sighting seen) {
+        boolean counts = SightingRules.judge(context.configuration(), seen).filter(one -> one.has(Credence.FULL)
+                || one.has(Credence.NAME_ONLY) && one.kind().isStray()).isPresent();
+        return allIdentify || !counts ? seen : new Sighting(seen.service(), seen.node(), seen.kind(), seen.resource(),
+                seen.since(), seen.version(), seen.output());
     }
 
     /** A record was replaced. Some agents elect by failing a promotion, which is no fault of the node. */
     void written(ServiceRecord before, GroupMessage.Write write) {
         var record = write.record();
+        if (write.failedStart()) {
+            doubt(record.name(), record.owner());
+        }
         if (write.failedStart() && record.owner() == context.self()
                 && context.units().promotions(record.name()).allMatch(TreeNode::inUse)) {
             startFailed(record.name());
         } else if (record.is(STARTED) && !(before.is(STARTED) && before.owner() == record.owner())) {
             sightings.of(record.name()).stream().filter(seen -> seen.node() == record.owner()).forEach(this::withdraw);
         }
+    }
+
+    /** A finding by name steers no further start to a node on which one has failed. */
+    private void doubt(ServiceName service, int node) {
+        new SightingRules(context, service).probedOn(node)
+                .flatMap(seen -> SightingRules.judge(context.configuration(), seen))
+                .filter(seen -> seen.has(Credence.NAME_ONLY)).ifPresent(seen -> {
+                    context.configuration().root(service).stream().flatMap(TreeNode::subtree)
+                            .filter(use -> node == context.self() && seen.resources().contains(use.path()))
+                            .forEach(credibility::misled);
+                    write(node, Sightings.attribute(seen.as(Credence.DOUBTED)));
+                });
     }
 
     private void startFailed(ServiceName service) {
@@ -80,6 +119,19 @@ public final class SightingWrites {
             } else if (seen.is(Kind.HUNG)) {
                 write(seen.node(), Sightings.attribute(seen.as(Kind.WAIVED)));
             }
+        }
+    }
+
+    /** The finding that an order to overrule is about. */
+    public Optional<Sighting> toOverrule(ServiceName service, int node) {
+        return new SightingRules(context, service).probedOn(node).filter(seen -> !seen.is(Kind.VACATED));
+    }
+
+    /** An administrator says that a finding is not to count. So it replaces no start either. */
+    public void overrule(ServiceName service, int node) {
+        toOverrule(service, node).ifPresent(seen -> write(node, Sightings.attribute(seen.as(Credence.OVERRULED))));
+        if (node == context.self()) {
+            context.findings().active(service, List.of());
         }
     }
 

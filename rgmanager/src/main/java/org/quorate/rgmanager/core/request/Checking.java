@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wire.internal.DecisionKind;
 
@@ -95,9 +96,18 @@ final class Checking {
         });
     }
 
+    /** A resource that may run by hand on another node is not started here: the service goes there instead. */
     private RequestStep startAgain() {
         // A failure of this start shows at the next check.
-        return new RequestStep.Operate(Operation.CONDITIONAL_START, _ -> Answer.done());
+        var here = new RequestStep.Operate(Operation.CONDITIONAL_START, _ -> Answer.done());
+        var stopped = context.cluster().configuration().root(context.name()).stream().flatMap(TreeNode::subtree)
+                .filter(use -> !use.inUse()).map(TreeNode::path).toList();
+        return new SightingRules(context.cluster(), context.name()).leadOf(stopped)
+                .filter(_ -> !context.cluster().isUnit(context.name()))
+                .<RequestStep>map(node -> new RequestStep.Because("a resource that has failed here seems to run on "
+                        + context.cluster().nameOf(node), () -> new Relocating(context).relocate(node,
+                                moved -> context.record().owner() == context.self() ? here : moved)))
+                .orElse(here);
     }
 
     private RequestStep partial(String why, Supplier<RequestStep> then) {

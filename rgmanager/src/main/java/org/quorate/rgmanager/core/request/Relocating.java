@@ -86,22 +86,25 @@ final class Relocating {
         if (isCancelled()) {
             return then.apply(context.cancelled());
         }
+        // A healthy service that may stay here is better off than on a node that is known to lack something.
+        var others = context.others().stream().filter(node -> how != START_REMOTE || context.barredHere().isPresent()
+                || context.cluster().lack(context.name(), node).isEmpty()).toList();
         if (preferred == context.self() && context.barredHere().isPresent()) {
             var no = Answer.because(ServiceResult.FAILURE, context.barredHere().get());
-            return next(context.others(), how, context.refused(refusals, preferred, no), nowhere, then);
+            return next(others, how, context.refused(refusals, preferred, no), nowhere, then);
         }
         if (preferred == context.self()) {
-            return here(how, then, answer -> next(context.others(), START_RECOVER,
+            return here(how, then, answer -> next(others, START_RECOVER,
                     context.refused(refusals, preferred, answer), nowhere, then));
         }
         if (preferred == 0) {
-            return next(context.others(), how, refusals, nowhere, then);
+            return next(others, how, refusals, nowhere, then);
         }
         if (context.rule().againstNode(preferred).isPresent()) {
             return backHome(context.refusedBy(List.of(preferred), refusals), then);
         }
-        var others = ServiceContext.without(context.others(), preferred);
-        return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(others, START_RECOVER,
+        var rest = ServiceContext.without(others, preferred);
+        return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(rest, START_RECOVER,
                 context.refused(refusals, preferred, answer), nowhere, then));
     }
 

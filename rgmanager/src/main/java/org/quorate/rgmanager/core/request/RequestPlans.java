@@ -94,7 +94,7 @@ public final class RequestPlans {
      */
     public RequestStep restartResource(ServiceName service, Optional<TreeNode> running, String path) {
         var context = new ServiceContext(service, cluster);
-        return unlessRunningHere(context).or(() -> new SightingRules(cluster, service).againstResourceStarts()
+        return unlessRunningHere(context).or(() -> new SightingRules(cluster, service).againstRestart()
                         .map(why -> Answer.because(ServiceResult.FAILURE, why))).<RequestStep>map(refusal -> refusal)
                 .orElseGet(() -> new RestartingResource(context).restart(running, path));
     }
@@ -141,7 +141,8 @@ public final class RequestPlans {
             if (found.uncertain()) {
                 return Answer.because(ServiceResult.FAILURE, context.reasons().cannotTell(found.why()));
             }
-            return found.failure() ? runsNotHere.get() : Answer.of(ServiceResult.YES);
+            return found.failure() ? runsNotHere.get()
+                    : new RequestStep.Identify(() -> Answer.of(ServiceResult.YES), runsNotHere);
         });
     }
 

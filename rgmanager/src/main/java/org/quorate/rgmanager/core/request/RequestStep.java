@@ -125,6 +125,15 @@ public sealed interface RequestStep {
         }
     }
 
+    /** All members are to probe the service, unless they have just done so or the start is a failover. */
+    record Probe(Supplier<RequestStep> then) implements RequestStep {}
+
+    /**
+     * An agent has found a VM of the service's name here. Unless the cluster has brought it, the probes tell whether it
+     * is the service's own.
+     */
+    record Identify(Supplier<RequestStep> own, Supplier<RequestStep> foreign) implements RequestStep {}
+
     /** Nothing is to be done for a while. */
     record Pause(Duration length, Supplier<RequestStep> then) implements RequestStep {}
 

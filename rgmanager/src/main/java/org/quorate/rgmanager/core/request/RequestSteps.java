@@ -28,6 +28,9 @@ final class RequestSteps {
                     answer -> whenAnswered(otherwise.apply(answer), then));
             case RequestStep.NotArrived(var next) -> new RequestStep.NotArrived(() -> whenAnswered(next.get(), then));
             case RequestStep.Vacated(var next) -> new RequestStep.Vacated(() -> whenAnswered(next.get(), then));
+            case RequestStep.Probe(var next) -> new RequestStep.Probe(() -> whenAnswered(next.get(), then));
+            case RequestStep.Identify(var own, var foreign) -> new RequestStep.Identify(
+                    () -> whenAnswered(own.get(), then), () -> whenAnswered(foreign.get(), then));
             case RequestStep.Pause(var length, var next) ->
                     new RequestStep.Pause(length, () -> whenAnswered(next.get(), then));
             case RequestStep.Await(var condition, var limit, var next) ->

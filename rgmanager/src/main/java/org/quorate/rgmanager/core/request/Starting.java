@@ -110,9 +110,15 @@ final class Starting {
         if (refused.isPresent()) {
             return then.apply(refused.get());
         }
-        return new RequestStep.Own(() -> Advice.againstStart(context.record(), asked, context.cluster()),
+        // A node does not probe what it holds the locks of, so the probe comes first, and again after a wait for them.
+        return new RequestStep.Probe(() -> own(asked, then));
+    }
+
+    private RequestStep own(ServiceRequest asked, Function<Answer, RequestStep> then) {
+        Supplier<Optional<Answer>> refused = () -> Advice.againstStart(context.record(), asked, context.cluster());
+        return refused.get().map(then).orElseGet(() -> new RequestStep.Own(refused,
                 () -> writeIfAlone(asked, then, _ -> writeUnlessElsewhere(asked, TIMES, then)),
-                () -> writeUnlessElsewhere(asked, TIMES, then), then);
+                () -> new RequestStep.Probe(() -> writeUnlessElsewhere(asked, TIMES, then)), then));
     }
 
     /** A VM may have come to another member since nobody had it: who sent it has ended, but not before. */

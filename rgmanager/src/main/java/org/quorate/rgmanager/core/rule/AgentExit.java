@@ -25,6 +25,7 @@ public final class AgentExit {
     /** The same of a promoted resource. */
     public static final int PROMOTED_DEGRADED = 191;
 
+    private static final int INVALID_ARGUMENTS = 2;
     private static final List<String> TEXTS = List.of("success", "generic error", "invalid argument(s)",
             "function not implemented", "insufficient privileges", "program not installed",
             "program not configured");
@@ -45,6 +46,11 @@ public final class AgentExit {
     /** Whether the agent, or the shell that runs it, says that it cannot operate the resource on this node. */
     public static boolean isUnusable(int code) {
         return code >= 2 && code <= NOT_CONFIGURED || code == 126 || code == 127;
+    }
+
+    /** Whether the probe of an OCF agent says that the resource's program or files are not on this node. */
+    public static boolean isAbsent(int code) {
+        return code == INVALID_ARGUMENTS || code == NOT_INSTALLED;
     }
 
     /** Whether a check with this result says that the resource is promoted. */

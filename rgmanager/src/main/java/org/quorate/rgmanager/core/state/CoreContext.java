@@ -58,6 +58,7 @@ public final class CoreContext implements MasterView {
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
     private final LocalUnits units = new LocalUnits(this);
     private final LocalFindings findings = new LocalFindings();
+    private final StartProbes startProbes = new StartProbes(this);
     /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
     private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
     /** The effects of the current event, in order; empty between events. */
@@ -187,7 +188,7 @@ public final class CoreContext implements MasterView {
         return parts;
     }
 
-    /** Whether the owner may start single resources of a service: it has their locks, and none has a stray copy. */
+    /** Whether the owner may start single resources of a service: it has their locks, and no copy is identified. */
     public boolean mayStartResources(ServiceName service, ServiceConfiguration by) {
         return parts.has(service, by) && new SightingRules(this, service).againstResourceStarts().isEmpty();
     }
@@ -233,6 +234,15 @@ public final class CoreContext implements MasterView {
 
     public LocalFindings findings() {
         return findings;
+    }
+
+    public StartProbes startProbes() {
+        return startProbes;
+    }
+
+    @Override
+    public boolean isProbeDue(ServiceName service) {
+        return startProbes.isDue(service) && !startProbes.isInterrupted(service);
     }
 
     public LocalUnits units() {

@@ -13,8 +13,8 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
-import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.Identity;
+import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.wire.internal.Keepers;
 

@@ -1,7 +1,9 @@
 package org.quorate.rgmanager.core.tree;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import org.quorate.config.ProbeExemption;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ConfigPath;
@@ -15,9 +17,11 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
  * @param maxFailures     failed checks that are tolerated within {@code failureExpiry}; 0 is none
  * @param maxRestarts     repairs of an independent subtree within {@code restartExpiry}; 0 is without limit
  * @param pidFile         {@code __pid_file} as it is written
+ * @param noProbeOn       the names of the nodes on which it is not probed
  */
 record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeouts, int maxFailures,
-        Duration failureExpiry, int maxRestarts, Duration restartExpiry, Optional<String> pidFile) {
+        Duration failureExpiry, int maxRestarts, Duration restartExpiry, Optional<String> pidFile,
+        List<String> noProbeOn) {
 
     /** Reads them from the element of one use. */
     static NodeTraits read(ConfigPath use) {
@@ -27,7 +31,8 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
         return new NodeTraits(independent, nonCritical,
                 LeadingNumber.isPositiveOrYes(use.attribute("__enforce_timeouts").orElse("")),
                 number(use, "__max_failures"), duration(use, "__failure_expire_time"),
-                number(use, "__max_restarts"), duration(use, "__restart_expire_time"), use.attribute("__pid_file"));
+                number(use, "__max_restarts"), duration(use, "__restart_expire_time"), use.attribute("__pid_file"),
+                ProbeExemption.nodesIn(use.attribute(ProbeExemption.ATTRIBUTE).orElse("")));
     }
 
     private static int number(ConfigPath use, String attribute) {
@@ -52,12 +57,13 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
 
     /** A root is a service: it stands for itself, and its restarts are counted as its resource says. */
     NodeTraits ofRoot() {
-        return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO, pidFile);
+        return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO, pidFile,
+                noProbeOn);
     }
 
     /** Non-critical or not, whatever the element says. */
     NodeTraits nonCritical(boolean is) {
         return new NodeTraits(independent, is, enforceTimeouts, maxFailures, failureExpiry, maxRestarts,
-                restartExpiry, pidFile);
+                restartExpiry, pidFile, noProbeOn);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.config.ProbeExemption;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.rule.AgentDuration;
@@ -154,6 +155,16 @@ public final class TreeNode {
                 .or(() -> resource.attributes().stream().filter(a -> ParameterRule.namesPidFile(a.name()))
                         .flatMap(a -> value(a).stream()).filter(path -> path.startsWith("/")).findFirst())
                 .or(resource.rule()::pidFile);
+    }
+
+    /** Whether cluster.conf lets it be probed on a node. The word of its service counts for it, and no other's. */
+    public boolean isProbedOn(String node) {
+        return !ProbeExemption.covers(traits.noProbeOn(), node)
+                && !ProbeExemption.covers(root().traits.noProbeOn(), node);
+    }
+
+    private TreeNode root() {
+        return parent.map(TreeNode::root).orElse(this);
     }
 
     /** Failed checks that are overlooked. */

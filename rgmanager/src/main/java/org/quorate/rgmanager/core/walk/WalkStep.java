@@ -34,6 +34,7 @@ public sealed interface WalkStep {
         public static final String PROBE = "probe";
         /** Set in the environment of a call for a resource that the cluster need not have started. */
         private static final String PROBE_VARIABLE = "QUORATE_PROBE";
+        private static final String IDENTIFY_VARIABLE = "QUORATE_IDENTIFY";
         private static final Duration LONGEST_PROBE = Duration.ofSeconds(20);
 
         public RunAgent {
@@ -75,6 +76,11 @@ public sealed interface WalkStep {
         /** The same call, marked so that "not running" is logged as no error, and no process is watched. */
         public RunAgent asProbe() {
             return with(PROBE_VARIABLE, "1");
+        }
+
+        /** The same probe, which is to tell an identity even if that costs time. */
+        public RunAgent identifying() {
+            return with(IDENTIFY_VARIABLE, "1");
         }
 
         public boolean isProbe() {

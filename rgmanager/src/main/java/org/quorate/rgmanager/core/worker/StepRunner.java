@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -14,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestPlans;
 import org.quorate.rgmanager.core.request.RequestStep;
@@ -187,6 +189,14 @@ final class StepRunner {
                 ask(ask);
                 yield Optional.empty();
             }
+            case RequestStep.Probe(var then) ->
+                    Optional.of(context.startProbes().requestIfDue(service) ? awaitProbes(then) : then.get());
+            case RequestStep.Identify(var own, _) when permission.mayRunHere() -> Optional.of(own.get());
+            case RequestStep.Identify(var own, var foreign) -> {
+                context.startProbes().request(service);
+                yield Optional.of(awaitProbes(() -> new SightingRules(context, service).isForeignOn(context.self())
+                        ? foreign.get() : own.get()));
+            }
             case RequestStep.Pause(var length, var then) ->
                     Optional.of(new RequestStep.Await(() -> false, length, then));
             case RequestStep.Await await when await.condition().getAsBoolean() -> Optional.of(await.then().get());
@@ -196,6 +206,15 @@ final class StepRunner {
                 yield Optional.empty();
             }
         };
+    }
+
+    private RequestStep awaitProbes(Supplier<RequestStep> then) {
+        var probes = context.startProbes();
+        return new RequestStep.Await(() -> !probes.isAwaited(service), probes.patience(service), () -> {
+            // A start that has lost its patience does not wait a second time.
+            probes.probed(List.of(service));
+            return then.get();
+        });
     }
 
     private Optional<RequestStep> await() {

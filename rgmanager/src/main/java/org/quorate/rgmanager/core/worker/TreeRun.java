@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
@@ -135,7 +136,7 @@ final class TreeRun {
         return configuration.root(service)
                 .filter(_ -> agent.operation().equals("start") && context.findings().takeActive(service, agent.node()))
                 .stream().flatMap(TreeNode::subtree).filter(use -> use.path().equals(agent.node())).findFirst()
-                .flatMap(RunAgent::search);
+                .flatMap(RunAgent::search).map(call -> call.asProbe().identifying());
     }
 
     private void run(RunAgent agent) {
@@ -220,7 +221,8 @@ final class TreeRun {
                 // An agent's own repair may start the resource, which needs its lock and no stray copy.
                 case RunAgent agent when isCheck() && !ActionRule.hasDepths(agent.operation())
                         && !configuration.partsOf(agent.node()).isEmpty()
-                        && !context.mayStartResources(service, configuration) ->
+                        && (!context.mayStartResources(service, configuration)
+                                || new SightingRules(context, service).leadOf(List.of(agent.node())).isPresent()) ->
                     step = walk.on(new OperationEnded(agent.node(), 1), context.now());
                 case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) ->
                         step = walk.on(new OperationEnded(agent.node(), 0), context.now());

@@ -92,7 +92,8 @@ final class Upkeep {
         boolean complete = tree.configuration().filter(by -> context.parts().take(service, by)).isPresent();
         if (complete && growing && !context.reconfiguring(service) && !record().frozen()
                 && context.mayStartResources(service, tree.configuration().orElseThrow())
-                && new SightingRules(context, service).againstGrowth().isEmpty()) {
+                && new SightingRules(context, service).againstGrowth().isEmpty()
+                && !context.startProbes().requestIfDue(service)) {
             growing = false;
             worker.accept(Job.own(CONDITIONAL_START, 0, "its missing resources have stopped elsewhere"));
         }

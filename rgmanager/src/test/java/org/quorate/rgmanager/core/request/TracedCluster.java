@@ -129,6 +129,8 @@ final class TracedCluster {
                     step = then.get();
                 }
                 case RequestStep.Await await -> step = await.then().get();
+                case RequestStep.Probe probe -> step = probe.then().get();
+                case RequestStep.Identify identify -> step = identify.own().get();
                 case RequestStep.Because because -> step = because.then().get();
                 case RequestStep.Decide decide -> step = decide.then().get();
                 case RequestStep.Alert alert -> step = alert.then().get();

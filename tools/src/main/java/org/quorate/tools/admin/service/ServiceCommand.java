@@ -159,6 +159,13 @@ public final class ServiceCommand {
         return options.run(paths -> new ServiceOrders(paths, service).clear(node, keepBans));
     }
 
+    @Command(name = "overrule", description = "Let a probe's finding on a node not count. If it is right, the service"
+            + " can then run twice.")
+    int overrule(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(paramLabel = NODE) String node) throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).overrule(node));
+    }
+
     @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")
     int pause(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)

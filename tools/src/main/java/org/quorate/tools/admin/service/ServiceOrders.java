@@ -252,6 +252,17 @@ public final class ServiceOrders {
         return change.with(asked.and(change.effect()));
     }
 
+    PlannedChange overrule(String node) throws IOException {
+        var change = active.planned(List.of(step(Plan.Action.OVERRULE, Optional.of(node))));
+        var findings = status.evidence().findings().stream().filter(one -> one.subject().equals(name.text())
+                && one.names().contains(node) && one.is(ProblemKind.STRAY_COPY, ProblemKind.POSSIBLE_COPY,
+                        ProblemKind.PROBE_FAILED, ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED));
+        return change.with(findings.map(one -> Effect.NONE.noting("This finding no longer counts, until it ends: "
+                        + one.title() + (one.cause().isEmpty() ? "." : " (" + one.cause() + ")."))
+                .noting("If it is a copy, " + name + " can run twice, and its data can be destroyed."))
+                .reduce(Effect.NONE, Effect::and).and(change.effect()));
+    }
+
     PlannedChange pause(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.UNMANAGE, resource.get());

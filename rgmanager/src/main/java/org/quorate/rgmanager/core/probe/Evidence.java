@@ -1,0 +1,71 @@
+package org.quorate.rgmanager.core.probe;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.rgmanager.core.part.Identity.Match;
+import org.quorate.rgmanager.core.part.PartNames;
+import org.quorate.rgmanager.core.probe.Reading.State;
+import org.quorate.wire.internal.Sighting.Credence;
+
+/** The weight of each of this node's readings of one service. */
+record Evidence(ProbeScope scope, Credibility credibility, Identities identities, List<Reading> readings) {
+    /** The credences of all readings, which tell whether another node's report has changed anything. */
+    List<Optional<Credence>> credences() {
+        return readings.stream().map(this::credence).toList();
+    }
+
+    /** How far a reading counts; empty if it shows nothing of note. */
+    Optional<Credence> credence(Reading reading) {
+        if (reading.isUnanswered()) {
+            return Optional.of(ofDoubt(reading));
+        }
+        return Optional.of(reading).filter(_ -> credibility.proves(reading)
+                || reading.is(State.MISPLACED, State.PROMOTED)).map(this::ofCopy);
+    }
+
+    boolean has(Reading reading, Credence credence) {
+        return credence(reading).equals(Optional.of(credence));
+    }
+
+    /** A status check that fails in an unusual way has often met a program that is under repair. */
+    private Credence ofDoubt(Reading reading) {
+        if (reading.is(State.TIMED_OUT) || !reading.isOfStatusCheck()) {
+            return Credence.FULL;
+        }
+        return credibility.doubts(reading) ? Credence.DOUBTED
+                : reading.isExclusive() ? Credence.FULL : Credence.NAME_ONLY;
+    }
+
+    private Credence ofCopy(Reading reading) {
+        var use = reading.use();
+        boolean hasNoNamesakes = PartNames.isIdentifiable(use) && PartNames.identified(use).isEmpty();
+        if (hasNoNamesakes || identities.match(reading) == Match.SAME) {
+            return Credence.FULL;
+        }
+        // A program on the node's own disk, or a volume of its own group, is its own too.
+        if (readings.stream().anyMatch(this::isNamesake)) {
+            return Credence.NAMESAKE;
+        }
+        if (PartNames.identified(use).isPresent()) {
+            return scope.mayRunHere() ? Credence.FULL : Credence.NAME_ONLY;
+        }
+        return credibility.doubts(reading) || scope.lacksAnAgent() ? Credence.DOUBTED : Credence.NAME_ONLY;
+    }
+
+    /** Until a service has had an owner, a permitted node that runs a resource as configured is as good as one. */
+    private boolean isNamesake(Reading reading) {
+        return reading.is(State.ACTIVE, State.MISPLACED) && identities.match(reading) == Match.OTHER
+                && !(reading.is(State.ACTIVE) && scope.mayRunHere() && identities.isMissing(reading.use()));
+    }
+
+    /** Whether a reading counts as a copy that is active as configured. */
+    boolean isActive(Reading reading) {
+        return reading.is(State.ACTIVE) && (has(reading, Credence.FULL) || has(reading, Credence.NAME_ONLY));
+    }
+
+    /** Whether a resource needs no start. Another service may explain a success that nothing else supports. */
+    boolean replacesStart(Reading reading) {
+        return isActive(reading) && (!credibility.mayBeExplained(reading) || scope.wasVacated()
+                || readings.stream().anyMatch(other -> other.is(State.ACTIVE) && has(other, Credence.FULL)));
+    }
+}

@@ -1,0 +1,320 @@
+package org.quorate.rgmanager.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.api.rgmanager.ServiceResult.FAILURE;
+import static org.quorate.api.rgmanager.ServiceResult.INVALID;
+import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.whatif.Plan;
+
+/** Probes that succeed for another reason than a copy of the resource, and the ways to overrule a finding. */
+@ParameterizedClass(name = "central processing: {0}")
+@ValueSource(booleans = {false, true})
+class FalseFindingsTest {
+    private static final String DOMAINS = """
+            <failoverdomains><failoverdomain name='all' ordered='1' nofailback='1'>
+              <failoverdomainnode name='n1' priority='1'/><failoverdomainnode name='n3' priority='2'/>
+              <failoverdomainnode name='n2' priority='3'/></failoverdomain>
+              <failoverdomain name='pair' restricted='1' ordered='1'><failoverdomainnode name='n1' priority='1'/>
+              <failoverdomainnode name='n2' priority='2'/></failoverdomain>
+              <failoverdomain name='third' restricted='1'><failoverdomainnode name='n3'/></failoverdomain>
+            </failoverdomains>""";
+    private static final String DISK = "<fs name='disk' device='/dev/sdb'/>";
+    private static final String APP = "<script name='app'/>";
+    private static final String WEB = "<ocf name='web' provider='test' type='Web'/>";
+    private static final ServiceName A = ServiceName.parse("a");
+
+    @Parameter
+    private boolean central;
+    private ServiceWorld cluster;
+    private World world;
+
+    private static String service(String domain, String content) {
+        return DOMAINS + "<service name='a' domain='" + domain + "'>" + content + "</service>";
+    }
+
+    private void create(String services) {
+        cluster = new ServiceWorld(central, services);
+        world = cluster.world;
+        world.identities.put("probe fs:disk", "uuid=shared");
+    }
+
+    private void boot(String services) {
+        create(services);
+        cluster.pass(30);
+        world.calls.clear();
+    }
+
+    private void mountOnThird(String identity) {
+        world.exitCodes.put("probe fs:disk on 3", AgentExit.MISPLACED);
+        world.identities.put("probe fs:disk on 3", identity);
+    }
+
+    /** The node on which the service has started after a power cut of n1; 0 for none. */
+    private int afterPowerCut() {
+        world.node(1).staysOff = true;
+        world.crash(world.node(1));
+        cluster.pass(60);
+        return owner();
+    }
+
+    private int owner() {
+        var record = cluster.why("a").record();
+        return record.is(STARTED) ? record.owner() : 0;
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # domain | on n3       | finding            | owner | because
+          pair   | uuid=own    |                    | 2     | another disk on a node outside the domain is of no concern
+          all    | uuid=own    | NAMESAKE on 3      | 2     | a node with another disk is tried last
+          pair   | uuid=shared | FULL on 3          | 0     | the disk itself counts on any node
+          all    | uuid=shared | FULL on 3          | 0     | the disk itself keeps the service down
+          pair   | ''          | OUT_OF_DOMAIN on 3 | 2     | outside the domain, a name alone is only a warning
+          all    | ''          | FULL on 3          | 0     | a possible owner has the disk unless that is disproved
+        """)
+    void aDiskIsComparedByItsIdentity(String domain, String identity, String finding, int owner, String because) {
+        boot(service(domain, DISK));
+
+        mountOnThird(identity);
+        cluster.pass(130);
+
+        assertThat(cluster.findings()).as(because).isEqualTo(Stream.ofNullable(finding).toList());
+        assertThat(afterPowerCut()).as(cluster::story).isEqualTo(owner);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pair, 1", "all, 1", "all, 0"})
+    void aNamesakeHoldsUpNoColdStart(String domain, int autostart) {
+        create(service(domain, DISK).replace("name='a'", "name='a' autostart='" + autostart + "'"));
+        mountOnThird("uuid=own");
+
+        cluster.pass(30);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(autostart);
+        assertThat(cluster.findings()).doesNotContain("FULL on 3");
+    }
+
+    @Test
+    void aDiskWithANewFileSystemIsStillTheSharedOne() {
+        boot(service("all", DISK));
+        cluster.act(DISABLE, "a", 0);
+
+        world.identities.put("probe fs:disk", "uuid=new");
+        mountOnThird("uuid=new");
+
+        assertThat(cluster.act(ENABLE, "a", 1).why()).contains("fs:disk is in use on n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uuid=own, 2", "uuid=shared, 3"})
+    void onlyTheServicesOwnVmIsTakenForItsRunningInstance(String identity, int owner) {
+        var vm = ServiceName.parse("vm:web");
+        create(DOMAINS.replace("'n3' priority='2'", "'n3' priority='4'") + "<vm name='web' domain='all'/>");
+        world.identities.put("probe vm:web", "uuid=shared");
+        cluster.pass(30);
+        world.identities.put("probe vm:web on 3", identity);
+        Stream.of("probe", "status").forEach(action -> world.exitCodes.put(action + " vm:web on 3", 0));
+
+        world.node(1).staysOff = true;
+        world.crash(world.node(1));
+        cluster.pass(60);
+
+        assertThat(cluster.why(vm.text()).record().owner()).as(cluster::story).isEqualTo(owner);
+    }
+
+    @Test
+    void aScriptThatPassesOnAllStandbysIsDoubted() {
+        boot(service("all", "<ip address='10.0.0.1'/>" + APP));
+        world.exitCodes.put("status script:app", 0);
+
+        cluster.probe();
+
+        assertThat(cluster.findings()).containsExactly("DOUBTED on 2", "DOUBTED on 3");
+        assertThat(Stream.of(cluster.act(RESTART, "a", 0), cluster.act(RELOCATE, "a", 2)))
+                .allMatch(ended -> ended.result() == SUCCESS);
+        assertThat(cluster.starts()).filteredOn("script:app"::equals).hasSize(2);
+        assertThat(owner()).isEqualTo(2);
+    }
+
+    @Test
+    void aCopyThatIsStartedDuringTheClustersStartIsFound() {
+        boot(service("all", "<ip address='10.0.0.1'/>" + APP));
+        cluster.act(DISABLE, "a", 0);
+        world.durations.put("start script:app", Duration.ofSeconds(10));
+        world.ask(world.node(1), new RgRequest.Act(ENABLE, A, 1, false));
+        cluster.pass(5);
+
+        cluster.startByHand(3, "a", "script:app");
+        cluster.pass(30);
+        cluster.probe();
+
+        assertThat(cluster.findings()).containsExactly("NAME_ONLY on 3");
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # domain | n3 is   | owner | because
+          all    | free    | 3     | the start is steered to the finding
+          all    | drained | 2     | a drained node cannot take it
+          all    | banned  | 2     | nor can a banned one
+          all    | broken  | 2     | the start there has failed
+          pair   | free    | 2     | the domain rules the node out
+        """)
+    void aScriptsSuccessKeepsNoServiceDown(String domain, String state, int owner, String because) {
+        String services = service(domain, DISK + APP).replace("'n3' priority='2'", "'n3' priority='4'");
+        boot(services);
+        switch (state) {
+            case "drained" -> cluster.update(services, 3);
+            case "banned" -> cluster.order(new ServiceOrder.Ban(A, 3, 0));
+            case "broken" -> world.exitCodes.put("start fs:disk on 3", 1);
+            default -> assertThat(state).isEqualTo("free");
+        }
+        cluster.pass(10);
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.probe();
+
+        assertThat(afterPowerCut()).as(because + "\n" + cluster.story()).isEqualTo(owner);
+    }
+
+    @Test
+    void aSuccessThatAnotherServiceExplainsReplacesNoStart() {
+        boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.act(ENABLE, "b", 0);
+        cluster.pass(30);
+        cluster.probe();
+
+        assertThat(afterPowerCut()).isEqualTo(3);
+        assertThat(cluster.starts()).contains("script:app");
+    }
+
+    @Test
+    void aProgramIsAdoptedBesideAServiceThatDoesNotExplainIt() {
+        boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
+        cluster.act(DISABLE, "a", 0);
+        cluster.act(ENABLE, "b", 0);
+        cluster.pass(10);
+        cluster.startByHand(3, "a", "script:app");
+
+        assertThat(cluster.act(ENABLE, "a", 0).owner()).isEqualTo(3);
+        assertThat(cluster.starts()).doesNotContain("script:app");
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # call                 | code | named | starts | because
+        monitor ocf:web on 2   | 1    | 1     | false  | an error is no word that it is stopped
+        monitor ocf:web on 2   | 6    | 1     | false  | nor is a wrong configuration
+        monitor ocf:web on 2   | 1    | 2     | true   | a start on that node adds no owner
+        monitor ocf:web on 2   | 5    | 1     | true   | what is not installed does not run
+        monitor ocf:web on 3   | 1    | 1     | true   | outside the domain, a doubt is only a warning
+        monitor ocf:web        | 1    | 1     | true   | an agent that fails everywhere has no better code
+        status script:app on 2 | 1    | 1     | false  | this script has a code for "not running", and gives another
+        probe fs:disk on 2     | 1    | 2     | false  | the agent cannot tell whether the disk is mounted
+        """)
+    void anUnclearAnswerIsADoubt(String call, int code, int named, boolean starts, String because) {
+        boot(service("pair", DISK + WEB + APP));
+        cluster.act(DISABLE, "a", 0);
+        world.exitCodes.put(call, code);
+
+        var ended = cluster.act(ENABLE, "a", named);
+
+        assertThat(ended.result()).as(because + ": " + ended.why()).isEqualTo(starts ? SUCCESS : FAILURE);
+        assertThat(starts || ended.why().contains("quorate service overrule service:a n2")).isTrue();
+    }
+
+    @Test
+    void anOrderOverrulesOneFinding() {
+        boot(service("pair", DISK));
+        mountOnThird("uuid=shared");
+        cluster.probe();
+        assertThat(afterPowerCut()).isZero();
+        assertThat(cluster.why("a").waitsFor()).contains("found at 19", "quorate service overrule service:a n3",
+                "__no_probe_on=\"n3\"", "risk of two copies");
+        assertThat(cluster.order(new ServiceOrder.Overrule(A, 2)).result()).isEqualTo(INVALID);
+        assertThat(cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.OVERRULE, "service:a", "n3")),
+                Map.of()).services().getFirst().why()).contains("it starts on n2");
+
+        assertThat(cluster.order(new ServiceOrder.Overrule(A, 3)).result()).isEqualTo(SUCCESS);
+        cluster.pass(130);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(2);
+        assertThat(cluster.findings()).containsExactly("OVERRULED on 3");
+        assertThat(cluster.act(RESTART, "a", 0).result()).isEqualTo(SUCCESS);
+
+        world.exitCodes.clear();
+        cluster.pass(6);
+        mountOnThird("uuid=shared");
+        assertThat(cluster.act(RESTART, "a", 0).result()).as("a new finding counts").isEqualTo(FAILURE);
+    }
+
+    @Test
+    void anOverruledFindingDoesNotCoverAnotherResource() {
+        boot(service("all", DISK + APP));
+        cluster.act(DISABLE, "a", 0);
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.probe();
+        cluster.order(new ServiceOrder.Overrule(A, 3));
+
+        mountOnThird("uuid=shared");
+
+        assertThat(cluster.act(ENABLE, "a", 1).why()).contains("fs:disk is in use on n3");
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        name='disk' | n3     | 2 | the resource names the node
+        name='a'    | n2, n3 | 2 | its service does
+        name='disk' | *      | 2 | a star names all
+        name='disk' | n2     | 0 | another node is named
+        name='app'  | n3     | 0 | another resource names the node
+        """)
+    void clusterConfOverrulesForGood(String element, String nodes, int owner, String because) {
+        String services = service("pair", DISK + APP);
+        boot(services);
+        mountOnThird("uuid=shared");
+        cluster.probe();
+
+        cluster.update(services.replace(element, element + " __no_probe_on='" + nodes + "'"));
+        cluster.pass(10);
+
+        assertThat(cluster.starts()).as("the update restarts nothing").isEmpty();
+        assertThat(afterPowerCut()).as(because).isEqualTo(owner);
+    }
+
+    @Test
+    void aManagerOfTheLastReleaseHearsOfEachCopyThatCounts() {
+        create(service("all", DISK + APP));
+        world.ofLastRelease.add(2);
+        cluster.pass(30);
+        cluster.startByHand(3, "a", "script:app");
+        cluster.probe();
+
+        assertThat(ServiceWorld.snapshotIn(cluster.ask(new RgRequest.SnapshotQuery())).attributes())
+                .filteredOn(one -> one.name().equals("#seen-probe-3-service:a")).singleElement()
+                .matches(one -> one.value().startsWith("1 PART "));
+        assertThat(cluster.findings()).containsExactly("NAME_ONLY on 3");
+        assertThat(cluster.order(new ServiceOrder.Overrule(A, 3)).why()).contains("release 0.5.0");
+    }
+}
