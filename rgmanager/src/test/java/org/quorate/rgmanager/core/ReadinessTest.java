@@ -110,7 +110,7 @@ class ReadinessTest {
     void memberOfAnOlderReleaseIsNotWaitedFor() {
         boot(A);
         loseFirstNode();
-        world.withoutProbes.add(1);
+        world.ofLastRelease.add(1);
         world.node(1).testTime = Duration.ofHours(1);
 
         world.node(1).boot();
