@@ -106,6 +106,7 @@ class QuorateCommandTest extends OneCluster {
 
         assertThat(move.join()).contains("service:app runs on node3", "the change was undone");
         assertThat(NodeFiles.exists(first(), "run/app")).isTrue();
+        target.powerOn();
         cluster.awaitHealth();
     }
 

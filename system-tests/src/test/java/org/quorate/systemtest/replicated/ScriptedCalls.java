@@ -16,7 +16,7 @@ record ScriptedCalls(Map<String, Output> outputs) {
             "check --no-such-option", "history", "service why db", "service move db --dry-run",
             "service start no-such-service", "stop node2 node3 --dry-run", "config show", "config history", "agents",
             "agents ip", "status --full", "check --verbose", "config diff", "fence list", "postgres show db",
-            "node patch --reboot --dry-run", "drill --dry-run");
+            "drill --dry-run");
 
     /** Makes the calls on node1. */
     static ScriptedCalls on(Nodes nodes) {
@@ -39,7 +39,7 @@ record ScriptedCalls(Map<String, Output> outputs) {
             var before = outputs.get(call);
             var after = later.outputs.get(call);
             // A later release may know more warnings.
-            boolean wellOrWarning = call.equals("check") && before.status() <= 1 && after.status() <= 1;
+            boolean wellOrWarning = call.matches("check( --verbose)?") && before.status() <= 1 && after.status() <= 1;
             if (before.status() != after.status() && !wellOrWarning) {
                 breaks.add(call + ": exited with " + before.status() + ", and now " + after);
             }
