@@ -304,6 +304,8 @@
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
+              <!-- The validator looks up the names in a cluster.conf. No test asks a name server for made-up ones. -->
+              <jdk.net.hosts.file>/etc/hosts</jdk.net.hosts.file>
             </systemPropertyVariables>
           </configuration>
         </plugin>

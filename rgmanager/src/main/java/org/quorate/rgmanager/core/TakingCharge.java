@@ -4,7 +4,6 @@ import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.RgReply;
