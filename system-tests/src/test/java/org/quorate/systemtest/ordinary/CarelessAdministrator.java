@@ -5,24 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
-import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.OwnerWatch;
+import org.quorate.systemtest.kit.Polling;
 
 /**
  * Random commands with typing mistakes, stale files, interruptions, forgotten pauses and work by hand. The
- * administrator never starts a second copy, so any second owner is the cluster's.
+ * administrator never starts a second copy, so any second owner is the cluster's. No command may harm what is a node's
+ * own, and no {@linkplain Differences difference} between the nodes may keep a service down.
  */
 final class CarelessAdministrator {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,11 +41,23 @@ final class CarelessAdministrator {
             "service set files data device=/dev/lop9", "service add web ip address=192.186.110.7",
             "service set SERVICE with=fiels", "service move SERVICE nod2", "service stop wbe",
             "service add files script name=x file=/etc/data/wbe", "service set files data options=noatmie");
+    private static final List<String> WRONG_DIGITS = List.of("quorate service add web ip address=OWN",
+            "quorate service add web ip address=OWN --force", "quorate service add oops ip address=OWN --force",
+            "quorate service set web " + Workloads.ADDRESS + " address=OWN --force", """
+            version=$(cman_tool version | sed 's/.* config //')
+            sed "s/config_version=.$version./config_version='$((version + 1))'/; s/%s/OWN/" \\
+                /etc/cluster/cluster.conf > /run/copy
+            ccs_tool update /run/copy""".formatted(Workloads.ADDRESS));
+    /** The kinds and names of the warnings that the differences between the nodes deserve. */
+    private static final Set<String> KNOWN_WARNINGS = Set.of("node-lacks [\"wiki\",\"node2\"]",
+            "namesake [\"files\",\"node3\",\"fs:data\"]");
     /** Longer than the interval of the services' checks. */
     private static final Duration CALM = Duration.ofSeconds(6);
 
     private final Cluster cluster;
+    private final Differences differences;
     private final Workloads workloads;
+    private final long seed;
     private final Random chance;
     private final Optional<ConsoleApi> api;
     /** The services that have been worked on by hand since the last tidying, and their followers. */
@@ -50,51 +65,56 @@ final class CarelessAdministrator {
     /** A run is long, so it goes on after a wrong answer. */
     private final SoftAssertions judgements = new SoftAssertions();
     private int commands;
+    /** How often each node had booted after the last power cut. */
+    private final Map<Blade, Integer> boots;
 
-    private CarelessAdministrator(Cluster cluster, Workloads workloads, long seed, boolean usesApi) {
+    CarelessAdministrator(Cluster cluster, Differences differences, Workloads workloads, long seed, boolean usesApi) {
         this.cluster = cluster;
+        this.differences = differences;
         this.workloads = workloads;
+        this.seed = seed;
         chance = new Random(seed);
         judgements.addAfterAssertionErrorCollected(wrong -> System.out.println("WRONG: " + wrong.getMessage()));
         api = Optional.of(new ConsoleApi(first())).filter(_ -> usesApi);
+        boots = new HashMap<>(cluster.boots());
     }
 
     /** Gives at least so many commands to a cluster of three, and ends with a power cut. */
-    static void storm(Cluster cluster, Path folder, long seed, int count, boolean usesApi) throws Exception {
+    void storm(int count) throws IOException {
         System.out.println("-Dquorate.seed=" + seed + " -Dquorate.commands=" + count);
-        try (var disk = LoopDevice.create(folder.resolve("disk"))) {
-            var workloads = new Workloads(cluster.nodes(), disk.path());
-            workloads.install();
-            try (var watch = new OwnerWatch(Duration.ofMillis(100), workloads::twice)) {
-                new CarelessAdministrator(cluster, workloads, seed, usesApi).work(count);
-                assertThat(watch.twice()).isEmpty();
-            }
+        try (var watch = new OwnerWatch(Duration.ofMillis(100), workloads::twice)) {
+            work(count);
+            assertThat(watch.twice()).isEmpty();
         }
     }
 
     private void work(int count) throws IOException {
         Upkeep.sh(first(), "cat > /etc/storm <<'END'\n" + Layout.THREE.configuration()
                 .replace("</rm>", workloads.definitions() + "</rm>") + "END\nsync /etc/storm");
-        assertThat(type("config apply /etc/storm")).isEqualTo("done");
+        // It needs force, because node2 lacks a script.
+        assertThat(type("config apply /etc/storm --force")).isIn("done", "unchanged");
+        awaitRunning(Workloads.ALL);
+        repairDuringRetries();
         for (int step = 1; commands < count; step++) {
-            switch (chance.nextInt(16)) {
+            switch (chance.nextInt(17)) {
                 case 0, 1 -> mistype();
                 case 2, 3 -> type(filled(oneOf(EDITS)));
                 case 4 -> applyStaleCopy();
                 case 5 -> interrupt(filled(oneOf(chance.nextBoolean() ? ORDERS : EDITS)));
-                case 6 -> workByHand(oneOf(Workloads.SERVICES));
+                case 6 -> workByHand(oneOf(Workloads.DISTINCT));
                 case 7 -> addWhatCannotStart(oneOf(Workloads.SERVICES));
+                case 8 -> nameAddressOf(oneOf(cluster.nodes()));
                 default -> order(filled(oneOf(ORDERS)));
             }
             if (step % 20 == 0) {
                 tidy();
+                repairDuringRetries();
             } else if (step % 20 == 5) {
                 cutPowerIfOk();
             }
         }
         tidy();
         assertThat(cutPowerIfOk()).as("the tidied cluster is OK").isTrue();
-        sh("clusvcadm -d files");
         judgements.assertAll();
     }
 
@@ -112,6 +132,18 @@ final class CarelessAdministrator {
         var before = workloads.now();
         type(filled(oneOf(MISTAKES)));
         judgements.assertThat(workloads.now()).as("the nodes after a typing mistake").isEqualTo(before);
+    }
+
+    private void nameAddressOf(Blade node) {
+        var before = workloads.now();
+        String file = file();
+        commands++;
+        var output = sh(oneOf(WRONG_DIGITS).replace("OWN", Differences.addressOf(node)));
+        assertThat(file()).as("cluster.conf after a wrong digit").isEqualTo(file);
+        judgements.assertThat(output.success()).as("the success of a wrong digit").isFalse();
+        judgements.assertThat(output.out()).as("the refusal").contains("node" + node.number());
+        judgements.assertThat(workloads.now()).as("the nodes after a wrong digit").isEqualTo(before);
+        assertNodesUnharmed();
     }
 
     private void applyStaleCopy() throws IOException {
@@ -143,46 +175,91 @@ final class CarelessAdministrator {
         }
         byHand.addAll(service.equals("files") ? List.of(service) : List.of("web", "cache"));
         workloads.stop(service);
-        var node = oneOf(cluster.nodes());
-        for (String line : workloads.starts(service)) {
-            if (chance.nextInt(4) > 0) {
-                System.out.println("by hand on node" + node.number() + ": " + line);
-                Upkeep.sh(node, chance.nextInt(4) == 0 ? line.replace("/etc/data", "/etc/restore") : line);
-            }
-        }
+        byHand(nodeFor(service), someStarts(service));
         if (chance.nextBoolean()) {
             type("service " + oneOf(List.of("resume ", "start ")) + service);
         }
     }
 
-    /** Mostly by RHCS's commands, which need no time for predictions. */
+    /** Repairs a service that has failed on every node, and tries it by hand before the cluster tries again. */
+    private void repairDuringRetries() {
+        String service = oneOf(List.of("web", "files"));
+        String broken = "/srv/shared/" + service + ".broken";
+        var node = nodeFor(service);
+        commands++;
+        sh("clusvcadm -d " + service + "; touch " + broken);
+        // One shell does it all, so the work is done well within the pause before the retry.
+        byHand(node, "! clusvcadm -e " + service + "\nrm " + broken + "\n" + someStarts(service));
+        Polling.await("the retry", Cluster.PATIENCE, Duration.ofSeconds(1))
+                .until(() -> first().run("quorate", "service", "why", service).out().lines()
+                        .noneMatch(line -> line.startsWith("Waits for:") && line.contains("next attempt")));
+        awaitCalm();
+        byHand(node, "! mountpoint -q /etc/restore || umount /etc/restore");
+        awaitRunning(Workloads.ALL);
+        awaitCalm();
+    }
+
+    private Blade nodeFor(String service) {
+        return oneOf(service.equals("files") ? differences.withSharedDisk() : cluster.nodes());
+    }
+
+    /** The shell lines that start all of a service, a part of it or nothing. Its disk may get another mount point. */
+    private String someStarts(String service) {
+        return workloads.starts(service).stream().filter(_ -> chance.nextInt(4) > 0)
+                .map(line -> chance.nextInt(4) == 0 ? line.replace("/etc/data", "/etc/restore") : line)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static void byHand(Blade node, String lines) {
+        System.out.println("by hand on node" + node.number() + ": " + lines + "\n" + Upkeep.sh(node, lines));
+    }
+
+    /**
+     * Mostly by RHCS's commands, which need no time for predictions. The only other node that can run wiki gets its
+     * namesake.
+     */
     private void tidy() {
         byHand.forEach(workloads::stop);
         sh("""
                 quorate resume --force --no-wait
                 sed 's/<clusternode /&maintenance="0" /' /etc/storm | quorate config apply - --force --no-wait
-                for service in web cache files; do clusvcadm -U $service; clusvcadm -d $service; done
-                for service in web cache files; do quorate service clear $service --force --no-wait; done
-                for service in web cache files; do clusvcadm -e $service; done""");
+                for service in %1$s; do clusvcadm -U $service; clusvcadm -d $service; done
+                for service in %1$s; do quorate service clear $service --force --no-wait; done
+                clusvcadm -e forum -m node3
+                for service in web cache files wiki; do clusvcadm -e $service; done"""
+                .formatted(String.join(" ", Workloads.SERVICES)));
         byHand.clear();
-        awaitRunning(Workloads.SERVICES);
+        awaitRunning(Workloads.ALL);
         awaitCalm();
     }
 
-    private boolean cutPowerIfOk() {
-        if (!sh("quorate check --now -t 20").success()) {
+    /** The cluster is OK if its only warnings are the known ones. */
+    private boolean cutPowerIfOk() throws IOException {
+        var check = first().run(Cluster.PATIENCE, "quorate", "check", "--now", "-t", "20", "--json");
+        var problems = JSON.readTree(check.out()).required("problems").valueStream()
+                .filter(one -> !List.of("notice", "busy").contains(one.path("severity").asText())).toList();
+        problems.forEach(one -> System.out.println("check: " + one));
+        if (check.status() > 1 || !problems.stream()
+                .allMatch(one -> KNOWN_WARNINGS.contains(one.path("kind").asText() + " " + one.path("names")))) {
             return false;
         }
         var seen = workloads.now();
         var victim = oneOf(cluster.nodes());
         System.out.println("power cut of node" + victim.number());
         victim.powerOff();
-        awaitRunning(Workloads.SERVICES.stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
+        awaitRunning(Workloads.ALL.stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
         // Fencing leaves a node off that it finds off.
         victim.powerOn();
         cluster.awaitHealth();
+        boots.put(victim, cluster.boots().get(victim));
         awaitCalm();
         return true;
+    }
+
+    /** A node that loses its address is fenced, and gets it back with its boot. */
+    private void assertNodesUnharmed() {
+        assertThat(differences.damage()).isEmpty();
+        assertThat(cluster.boots()).as("the boots of the nodes").isEqualTo(boots);
     }
 
     private void awaitRunning(List<String> services) {
@@ -196,6 +273,7 @@ final class CarelessAdministrator {
         var last = new AtomicReference<>(workloads.now());
         Awaitility.await("calm").during(CALM).atMost(Cluster.PATIENCE)
                 .until(() -> last.getAndSet(workloads.now()).equals(last.get()));
+        assertNodesUnharmed();
     }
 
     private interface Command {
@@ -222,6 +300,7 @@ final class CarelessAdministrator {
         System.out.println(commands + ": " + title + "\n    " + report);
         var judge = new ChangeJudge(before, workloads.now(), file.equals(file()));
         judgements.check(() -> judge.judge(report, byHand));
+        assertNodesUnharmed();
         String result = report.path("result").asText();
         if (report.path("changed").asBoolean() && !result.equals("done")) {
             awaitCalm();

@@ -1,28 +1,29 @@
 package org.quorate.systemtest.ordinary;
 
-import java.nio.file.Path;
+import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Share;
 
-/** Runs of the {@link CarelessAdministrator}. Each prints the options that repeat it. */
+/** Runs of the {@link CarelessAdministrator} on nodes that differ. Each prints the options that repeat it. */
 @Tag("installed")
-class CarelessStormTest extends OneCluster {
+class CarelessStormTest extends OnDifferingNodes {
     CarelessStormTest() {
-        super(Layout.THREE, "careless-storm");
+        super("careless-storm");
     }
 
+    /** This seed mounts a disk for a repair, restarts a namesake, names a node's address and drains a node. */
     @Test
-    void holdsForAFewCommands(@TempDir Path folder) throws Exception {
-        CarelessAdministrator.storm(cluster, folder, 189, 6, false);
+    void holdsForAFewCommands() throws IOException {
+        new CarelessAdministrator(cluster, differences, workloads, 2088586, false).storm(6);
     }
 
     @Test
     @Tag("nightly")
     @Tag("storm")
-    void noCommandAddsAnOwnerOrBeliesItsPreview(@TempDir Path folder) throws Exception {
-        CarelessAdministrator.storm(cluster, folder, Long.getLong("quorate.seed", System.currentTimeMillis()),
-                Integer.getInteger("quorate.commands", 200 / Share.ofThisRun().count()), true);
+    void noCommandAddsAnOwnerOrBeliesItsPreview() throws IOException {
+        long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
+        new CarelessAdministrator(cluster, differences, workloads, seed, true)
+                .storm(Integer.getInteger("quorate.commands", 200 / Share.ofThisRun().count()));
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.systemtest.ordinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.demo.site.Blade;
 
@@ -30,7 +31,16 @@ final class NodeFiles {
     }
 
     static boolean hasServiceAddress(Blade node) {
-        return text(node, "proc/1/net/fib_trie").contains("-- " + Layout.ADDRESS + "\n");
+        return hasAddress(node, Layout.ADDRESS);
+    }
+
+    static boolean hasAddress(Blade node, String address) {
+        return text(node, "proc/1/net/fib_trie").contains("-- " + address + "\n");
+    }
+
+    static List<String> mountPoints(Blade node, Path device) {
+        return text(node, "proc/1/mounts").lines().filter(line -> line.startsWith(device + " "))
+                .map(line -> line.split(" ", 3)[1]).toList();
     }
 
     static boolean exists(Blade node, String file) {
