@@ -178,6 +178,18 @@ class FsAgentTest {
         assertThat(node.sh("cat /proc/mounts")).doesNotContain(device);
     }
 
+    @Test
+    void aPrecautionForcesOnlyWhatIsOnTheMountPoint() {
+        String[] precaution = {"OCF_RESKEY_force_unmount", "1", "QUORATE_PRECAUTION", "1"};
+        node.sh("cd " + folder + "; mkdir backup data; mount " + device + " backup");
+        assertThat(agent("stop", precaution).status()).as("it is not stopped").isEqualTo(1);
+        assertThat(node.sh("cat /proc/mounts")).contains(device + " " + folder + "/backup");
+
+        node.sh("cd " + folder + "; umount backup; mount " + device + " data");
+        assertThat(agent("stop", precaution).status()).isZero();
+        assertThat(node.sh("cat /proc/mounts")).doesNotContain(device);
+    }
+
     private Outcome agent(String action, String... more) {
         var environment = new HashMap<>(Map.of("QUORATE_ROOT", folder.toString(), "OCF_RESKEY_name", "data",
                 "OCF_RESKEY_device", device, "OCF_RESKEY_mountpoint", folder + "/data"));

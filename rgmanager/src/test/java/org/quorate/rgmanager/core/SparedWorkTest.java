@@ -90,6 +90,18 @@ class SparedWorkTest {
     }
 
     @Test
+    void onlyTheStopsWithoutALockAreMarkedAsPrecautions() {
+        world.crash(node);
+        cluster.pass(120);
+        cluster.act(ENABLE, "a", 2);
+        cluster.act(DISABLE, "a", 0);
+
+        assertThat(world.calls.stream().map(call -> call.agent())
+                .filter(call -> call.type().equals("fs") && call.operation().equals("stop"))
+                .map(call -> call.environment().containsKey("QUORATE_PRECAUTION"))).containsExactly(true, false);
+    }
+
+    @Test
     void cleanUpOfTheBootIsRepeatedUntilItHasFinished() {
         world.durations.put("stop fs:disk on 2", Duration.ofSeconds(30));
         world.crash(node);

@@ -83,6 +83,11 @@ public sealed interface WalkStep {
             return with(IDENTIFY_VARIABLE, "1");
         }
 
+        /** The same stop, marked as one on a node that has no reason to think that it runs the resource. */
+        public RunAgent asPrecaution() {
+            return with("QUORATE_PRECAUTION", "1");
+        }
+
         public boolean isProbe() {
             return environment.containsKey(PROBE_VARIABLE);
         }

@@ -40,6 +40,8 @@ final class TreeRun {
     private boolean begun;
     /** The place of its calls in the queue; an emergency raises it. */
     private AgentPriority priority;
+    /** Whether it stops a service of which this node has no lock; set before it begins. */
+    private boolean precaution;
     /** The agent call issued last; it stays after that has ended. */
     private Optional<RunAgent> running = Optional.empty();
     /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
@@ -75,6 +77,7 @@ final class TreeRun {
     /** Makes it a precaution, which may wait; before it begins. */
     void asCleanup() {
         priority = AgentPriority.CLEANUP;
+        precaution = true;
     }
 
     /** None of its calls waits for its turn any more. */
@@ -229,7 +232,7 @@ final class TreeRun {
                 case RunAgent agent -> {
                     var search = searchBefore(agent);
                     adopting = search.map(_ -> agent);
-                    run(search.orElse(agent));
+                    run(search.orElse(precaution ? agent.asPrecaution() : agent));
                     return Optional.empty();
                 }
                 case Announce(var line) -> {
