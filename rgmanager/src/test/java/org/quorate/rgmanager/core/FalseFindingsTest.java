@@ -116,6 +116,16 @@ class FalseFindingsTest {
     }
 
     @Test
+    void noStartIsTriedWhereAnotherDiskOfThatNameIsMountedElsewhere() {
+        boot(service("all", DISK));
+        mountOnThird("uuid=own");
+        world.exitCodes.put("start fs:disk on 2", 1);
+        cluster.pass(130);
+
+        assertThat(afterPowerCut()).as(cluster::story).isNotEqualTo(3);
+    }
+
+    @Test
     void aDiskWithANewFileSystemIsStillTheSharedOne() {
         boot(service("all", DISK));
         cluster.act(DISABLE, "a", 0);

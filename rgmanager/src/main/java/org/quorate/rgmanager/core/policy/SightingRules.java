@@ -112,7 +112,13 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
         var leads = leads();
         return identified().filter(seen -> seen.node() != node || seen.is(Kind.MISPLACED, Kind.DUPLICATE)).findFirst()
                 .or(() -> leads.stream().findFirst().filter(_ -> leads.stream().noneMatch(seen -> seen.node() == node)))
-                .map(this::advice);
+                .or(() -> namesakeInTheWay(node)).map(this::advice);
+    }
+
+    /** A start cannot succeed beside it, and the stop after that start would take the node's own disk away. */
+    private Optional<Sighting> namesakeInTheWay(int node) {
+        return all().filter(seen -> seen.node() == node && seen.is(Kind.MISPLACED) && seen.has(Credence.NAMESAKE))
+                .findFirst();
     }
 
     /**
