@@ -126,6 +126,18 @@ class FalseFindingsTest {
     }
 
     @Test
+    void aNamesakeOnTheSameMountPointHoldsUpNoColdStart() {
+        create(service("all", DISK + APP));
+        world.exitCodes.put("probe fs:disk on 3", 0);
+        world.identities.put("probe fs:disk on 3", "uuid=own");
+        world.exitCodes.put("start script:app on 3", 1);
+
+        cluster.pass(30);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(1);
+    }
+
+    @Test
     void aDiskWithANewFileSystemIsStillTheSharedOne() {
         boot(service("all", DISK));
         cluster.act(DISABLE, "a", 0);
@@ -217,6 +229,16 @@ class FalseFindingsTest {
 
         assertThat(afterPowerCut()).isEqualTo(3);
         assertThat(cluster.starts()).contains("script:app");
+    }
+
+    @Test
+    void aScriptThatHasNeverFailedOnItsNodeIsStarted() {
+        create(service("all", APP));
+        world.exitCodes.put("status script:app on 3", 0);
+
+        cluster.pass(30);
+
+        assertThat(cluster.starts()).as(cluster::story).containsOnlyOnce("script:app");
     }
 
     @Test

@@ -29,6 +29,8 @@ final class Credibility {
     private final SortedSet<String> echoed = new TreeSet<>();
     /** The objects whose finding has drawn a start here that failed; each stays until it is found inactive. */
     private final SortedSet<String> misleading = new TreeSet<>();
+    /** The objects that may have run here under the cluster, and have not been found inactive here since. */
+    private final SortedSet<String> unproven = new TreeSet<>();
     /** By object, the value of {@link #starts} when it was last found inactive. */
     private final SortedMap<String, Long> inactiveAt = new TreeMap<>();
     /** The number of starts on this node that may have begun a program which another service's check finds too. */
@@ -79,6 +81,7 @@ final class Credibility {
         inactiveAt.put(object, starts);
         echoed.remove(object);
         misleading.remove(object);
+        unproven.remove(object);
     }
 
     /** Another node has found an object inactive. What this node has seen itself counts for more. */
@@ -99,6 +102,16 @@ final class Credibility {
     void stopped(TreeNode use) {
         calibrated.remove(Reading.objectOf(use));
         stopped.add(Reading.objectOf(use));
+    }
+
+    /** The cluster has run a resource on this node, or an earlier manager may have. */
+    void mayHaveRun(TreeNode use) {
+        unproven.add(Reading.objectOf(use));
+    }
+
+    /** Whether a success may be the trace of such a run, or may be all that this check ever says on this node. */
+    boolean isUnproven(Reading reading) {
+        return isInQuestion(reading.use()) && unproven.contains(reading.object());
     }
 
     /** A finding of this resource has drawn a start to this node, and that has failed. */

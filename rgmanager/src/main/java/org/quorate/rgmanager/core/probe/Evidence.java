@@ -47,7 +47,10 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
             return Credence.NAMESAKE;
         }
         if (PartNames.identified(use).isPresent()) {
-            return scope.mayRunHere() ? Credence.FULL : Credence.NAME_ONLY;
+            // If the other nodes have another object, a start there adds no owner to this one.
+            boolean differs = identities.match(reading) == Match.OTHER;
+            return differs && credibility.doubts(reading) ? Credence.DOUBTED
+                    : scope.mayRunHere() && !differs ? Credence.FULL : Credence.NAME_ONLY;
         }
         return credibility.doubts(reading) || scope.lacksAnAgent() ? Credence.DOUBTED : Credence.NAME_ONLY;
     }
@@ -63,9 +66,18 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
         return reading.is(State.ACTIVE) && (has(reading, Credence.FULL) || has(reading, Credence.NAME_ONLY));
     }
 
-    /** Whether a resource needs no start. Another service may explain a success that nothing else supports. */
+    /** Whether the start of a resource is left out. A needless start harms a script less than a missing one. */
+    boolean needsNoStart(Reading reading) {
+        return replacesStart(reading) && (!credibility.isUnproven(reading) || isSupported());
+    }
+
+    /** Whether a reading can stand for a start. Another service may explain a success that nothing else supports. */
     boolean replacesStart(Reading reading) {
-        return isActive(reading) && (!credibility.mayBeExplained(reading) || scope.wasVacated()
-                || readings.stream().anyMatch(other -> other.is(State.ACTIVE) && has(other, Credence.FULL)));
+        return isActive(reading) && (!credibility.mayBeExplained(reading) || isSupported());
+    }
+
+    private boolean isSupported() {
+        return scope.wasVacated()
+                || readings.stream().anyMatch(other -> other.is(State.ACTIVE) && has(other, Credence.FULL));
     }
 }

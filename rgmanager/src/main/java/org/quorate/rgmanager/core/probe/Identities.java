@@ -55,6 +55,11 @@ final class Identities {
                 .filter(part -> ofOthers.putIfAbsent(part, List.of()) == null).isPresent();
     }
 
+    /** A manager has joined, which may tell what no round has told yet. */
+    void compareAgain() {
+        ofOthers.values().removeIf(List::isEmpty);
+    }
+
     /** The other nodes of a round have these identities under the names of their parts. */
     void compare(Reading reading, Map<String, List<Identity>> told) {
         PartNames.identified(reading.use()).filter(part -> told.containsKey(part.name()))

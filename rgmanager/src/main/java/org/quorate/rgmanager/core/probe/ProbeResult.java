@@ -39,7 +39,7 @@ record ProbeResult(ProbeScope scope, Evidence evidence) {
     /** The paths of the resources that need no start. */
     List<String> active() {
         return overruled().isPresent() ? List.of()
-                : readings().filter(evidence::replacesStart).map(reading -> reading.use().path()).toList();
+                : readings().filter(evidence::needsNoStart).map(reading -> reading.use().path()).toList();
     }
 
     /** Whether it is known of every resource that it is stopped, or of one that somebody runs it. */

@@ -67,6 +67,7 @@ final class ProbeSchedule {
 
     /** This manager has joined, after it had stopped these services on its node. */
     void joined(Predicate<ServiceName> cleaned) {
+        context.declared().forEach(this::noteRun);
         context.declared().stream().filter(cleaned).forEach(this::noteStop);
         // A false stray copy holds up orders, so those come first.
         context.declared().stream().filter(cleaned).sorted(Comparator.comparing(service -> standing(service).isEmpty()))
@@ -74,6 +75,10 @@ final class ProbeSchedule {
         context.declared().stream().filter(cleaned.negate()).forEach(uncalibrated::add);
         context.declared().stream().filter(service -> standing(service).isPresent())
                 .forEach(service -> prober.probe(service, ProbePurpose.SURVEY));
+    }
+
+    private void noteRun(ServiceName service) {
+        prober.scope(service, ProbePurpose.CALIBRATION).unshared().forEach(prober.credibility()::mayHaveRun);
     }
 
     private void noteStop(ServiceName service) {
@@ -84,6 +89,9 @@ final class ProbeSchedule {
     void written(ServiceRecord before, ServiceRecord record) {
         var service = context.configuration().replicated().serviceOf(record.name());
         boolean leftHere = before.holder() == context.self() && record.holder() != context.self();
+        if (before.holder() == context.self()) {
+            noteRun(service);
+        }
         if (leftHere && standing(service).isPresent()) {
             prober.probe(service, ProbePurpose.SURVEY);
         } else if (service.equals(record.name())) {

@@ -167,6 +167,9 @@ public final class Probes {
         if (looks && newcomers.contains(context.self())) {
             schedule.joined(cleaned::contains);
         }
+        if (!newcomers.isEmpty()) {
+            prober.identities().compareAgain();
+        }
         cleaned.clear();
     }
 
