@@ -3,8 +3,10 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.FREEZE;
 import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
 import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
 import static org.quorate.api.rgmanager.ServiceResult.FAILURE;
 import static org.quorate.api.rgmanager.ServiceResult.INVALID;
 import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
@@ -229,6 +231,41 @@ class FalseFindingsTest {
 
         assertThat(afterPowerCut()).isEqualTo(3);
         assertThat(cluster.starts()).contains("script:app");
+    }
+
+    @Test
+    void aSuccessDuringAnotherServicesStartReplacesNoStart() {
+        boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
+        world.durations.put("start script:b", Duration.ofSeconds(200));
+        world.ask(world.node(1), new RgRequest.Act(ENABLE, ServiceName.parse("b"), 3, false));
+        cluster.pass(5);
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.probe();
+        world.node(1).staysOff = true;
+        world.crash(world.node(1));
+        cluster.pass(300);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(3);
+        assertThat(cluster.starts()).contains("script:app");
+    }
+
+    @Test
+    void theOwnersFailedCheckVouchesForTheScriptOnTheOnlyOtherNode() {
+        cluster = new ServiceWorld(4, 2, central, "<service name='a'>" + APP + "</service>");
+        world = cluster.world;
+        cluster.pass(30);
+        int other = 3 - owner();
+        cluster.act(FREEZE, "a", 0);
+        cluster.stopByHand(owner(), "a");
+        cluster.startByHand(other, "a", "script:app");
+        world.crashManager(world.node(other));
+        world.startManager(world.node(other));
+        cluster.pass(20);
+
+        cluster.act(UNFREEZE, "a", 0);
+        cluster.pass(60);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(other);
     }
 
     @Test

@@ -68,7 +68,8 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
 
     /** Whether the start of a resource is left out. A needless start harms a script less than a missing one. */
     boolean needsNoStart(Reading reading) {
-        return replacesStart(reading) && (!credibility.isUnproven(reading) || isSupported());
+        return replacesStart(reading) && (isSupported() || !credibility.isUnproven(reading)
+                && (reading.use().resource().rule().probes() || !scope.isAnotherStarting()));
     }
 
     /** Whether a reading can stand for a start. Another service may explain a success that nothing else supports. */

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,6 +54,12 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
 
     boolean runsElsewhere() {
         return context.record(service).is(STARTED) && !isHeldHere();
+    }
+
+    /** Whether another service is starting here, whose program may run already. */
+    boolean isAnotherStarting() {
+        return context.services().stream().filter(other -> !other.equals(service)).map(context::record)
+                .anyMatch(record -> record.is(STARTING) && record.owner() == context.self());
     }
 
     /** Whether the owner has been found not to run the service any more. */

@@ -29,18 +29,19 @@ final class RoundReports {
                 .filter(reading -> reading.is(State.INACTIVE) && reading.identity().isKnown())
                 .forEach(reading -> PartNames.identified(reading.use())
                         .ifPresent(part -> identities.put(part.name(), reading.identity().text())));
-        return new Probed(round, checks(own, State.INACTIVE).map(Reading::object).toList(),
+        // The owner's success is no echo, but its failure shows as well as any other that the check can fail.
+        var ofStandby = own.stream().filter(evidence -> !evidence.scope().isHeldHere());
+        return new Probed(round, checks(own.stream(), State.INACTIVE).map(Reading::object).toList(),
                 readings(own.stream()).noneMatch(RoundReports::dependsOnOthers),
-                checks(own, State.ACTIVE, State.ERROR).map(Reading::answer).toList(), identities);
+                checks(ofStandby, State.ACTIVE, State.ERROR).map(Reading::answer).toList(), identities);
     }
 
     private static Stream<Reading> readings(Stream<Evidence> own) {
         return own.flatMap(evidence -> evidence.readings().stream());
     }
 
-    private static Stream<Reading> checks(Collection<Evidence> own, State... states) {
-        return readings(own.stream().filter(evidence -> !evidence.scope().isHeldHere()))
-                .filter(reading -> reading.isOfStatusCheck() && reading.is(states));
+    private static Stream<Reading> checks(Stream<Evidence> own, State... states) {
+        return readings(own).filter(reading -> reading.isOfStatusCheck() && reading.is(states));
     }
 
     private static boolean dependsOnOthers(Reading reading) {
