@@ -8,17 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.fault.AdminSession;
 import org.quorate.simulation.invariant.AtRest;
 import org.quorate.simulation.invariant.NoAddedOwner;
 import org.quorate.simulation.invariant.NoTwoHolders;
@@ -54,6 +52,7 @@ final class ByHandScenario {
     private final long seed;
     private final Site site;
     private final Chance chance;
+    private final AdminSession admin;
     private final NoAddedOwner invariant;
     /** Whether the administrator has done the last piece of work, and has tidied up after it. */
     private boolean finished;
@@ -66,10 +65,16 @@ final class ByHandScenario {
         this.site = site;
         this.invariant = invariant;
         chance = Chance.of(~seed);
+        admin = new AdminSession(site, chance);
     }
 
+    /** Half of the seeds work on services that the cluster has not given up: see {@link ByHandDuringWaits}. */
     static Simulation of(long seed) {
-        var invariant = new NoAddedOwner();
+        return Chance.of(-seed).permille(500) ? duringHolds(seed) : ByHandDuringWaits.of(seed);
+    }
+
+    static Simulation duringHolds(long seed) {
+        var invariant = new NoAddedOwner(Duration.ZERO);
         var administrators = new ArrayList<ByHandScenario>();
         return Simulation.of(seed, seed + " --by-hand", conf(seed, "")).with(invariant::watch).with(site -> {
             site.nodes().forEach(SimulatedNode::runsNoLockUser);
@@ -80,9 +85,9 @@ final class ByHandScenario {
     }
 
     private static byte[] conf(long seed, String added) {
-        String conf = Simulation.text(Scenario.fixture(seed)).replaceFirst("(?s)<rm .*</rm>", SERVICES.formatted(added))
-                .replace("config_version=\"1\"", "config_version=\"" + (added.isEmpty() ? 1 : 2) + "\"");
-        return (seed / 4 % 2 == 0 ? conf : Scenario.centrally(conf)).getBytes(StandardCharsets.UTF_8);
+        return Scenario.withServices(seed, SERVICES.formatted(added))
+                .replace("config_version=\"1\"", "config_version=\"" + (added.isEmpty() ? 1 : 2) + "\"")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private Optional<String> unfinished() {
@@ -90,28 +95,12 @@ final class ByHandScenario {
     }
 
     private Optional<String> unwell() {
-        if (managers().size() < site.nodes().size() || site.resources().nodesWith("db:pg").size() < site.nodes().size()
-                || managers().stream().anyMatch(manager -> !manager.unsettled().isEmpty()
-                        || manager.records().orElseThrow().stream()
-                                .anyMatch(record -> record.frozen() || !record.is(ServiceState.STARTED)))) {
-            return Optional.of("not all nodes, instances and services are up");
-        }
-        return site.services().stream().flatMap(service -> RESOURCES.getOrDefault(service.text(), List.of()).stream())
-                .filter(resource -> site.resources().nodesWith(resource).size() != 1).findFirst()
-                .map(resource -> resource + " runs on " + site.resources().nodesWith(resource));
-    }
-
-    private List<Rgmanager> managers() {
-        return site.nodes().stream().flatMap(node -> node.rgmanager().stream())
-                .filter(manager -> manager.records().isPresent()).toList();
-    }
-
-    private void after(Duration time, Runnable then) {
-        site.world().time().after(time, then);
+        return admin.unwell(RESOURCES).or(() -> Optional.of("not all instances are up")
+                .filter(_ -> site.resources().nodesWith("db:pg").size() < site.nodes().size()));
     }
 
     private void awaitWell() {
-        after(A_WHILE, () -> {
+        admin.after(A_WHILE, () -> {
             if (unwell().isPresent()) {
                 awaitWell();
             } else {
@@ -129,12 +118,12 @@ final class ByHandScenario {
         var service = new ServiceName(chance.oneOf(List.copyOf(RESOURCES.keySet())));
         var hold = chance.oneOf(site.services().contains(service) ? List.of(Hold.DISABLE, Hold.FREEZE, Hold.HANDS_OFF)
                 : List.of(Hold.UNCONFIGURED, Hold.HANDS_OFF));
-        Runnable then = () -> after(A_WHILE, () -> work(service, hold));
+        Runnable then = () -> admin.after(A_WHILE, () -> work(service, hold));
         switch (hold) {
-            case DISABLE -> ask(ServiceRequest.DISABLE, service, 0, then);
-            case FREEZE -> ask(ServiceRequest.FREEZE, service, 0, then);
+            case DISABLE -> admin.ask(ServiceRequest.DISABLE, service, 0, then);
+            case FREEZE -> admin.ask(ServiceRequest.FREEZE, service, 0, then);
             case HANDS_OFF -> {
-                order(new ServiceOrder.HandsOff(0));
+                admin.order(new ServiceOrder.HandsOff(0));
                 then.run();
             }
             case UNCONFIGURED -> then.run();
@@ -163,13 +152,13 @@ final class ByHandScenario {
         boolean starts = chance.permille(900);
         for (String resource : chosen) {
             if (stops) {
-                say("stops " + resource);
+                admin.say("stops " + resource);
                 resources.nodesWith(resource).forEach(node -> resources.stopped(node, service, resource));
             }
             if (starts) {
                 boolean aside = resource.startsWith("fs:") && chance.permille(250)
                         && !resources.nodesWith(resource).contains(target);
-                say((aside ? "mounts elsewhere " : "starts ") + resource + " on " + target);
+                admin.say((aside ? "mounts elsewhere " : "starts ") + resource + " on " + target);
                 resources.startedByHand(target, aside ? RunningResources.OUTSIDE : service, resource);
                 if (resource.equals(ROLE)) {
                     resources.started(target, ServiceSettings.instanceName(service, target.number()), "db:pg");
@@ -179,21 +168,21 @@ final class ByHandScenario {
     }
 
     private void handBackOnceAllJoined(ServiceName service) {
-        after(A_WHILE, () -> {
-            if (managers().size() < site.nodes().size()) {
+        admin.after(A_WHILE, () -> {
+            if (admin.managers().size() < site.nodes().size()) {
                 handBackOnceAllJoined(service);
                 return;
             }
             invariant.paused(_ -> false);
             handBack(service);
             if (chance.permille(400)) {
-                after(chance.between(Duration.ZERO, A_WHILE), this::cutPower);
+                admin.after(chance.between(Duration.ZERO, A_WHILE), this::cutPower);
             } else if (chance.permille(300)) {
-                after(A_WHILE.multipliedBy(2), this::restartManager);
+                admin.after(A_WHILE.multipliedBy(2), this::restartManager);
             }
-            after(A_WHILE.multipliedBy(3), () -> ask(chance.oneOf(List.of(ServiceRequest.RELOCATE,
+            admin.after(A_WHILE.multipliedBy(3), () -> admin.ask(chance.oneOf(List.of(ServiceRequest.RELOCATE,
                     ServiceRequest.RESTART, ServiceRequest.ENABLE)), service, someTarget(), () -> { }));
-            after(A_WHILE.multipliedBy(7), () -> tidy(service));
+            admin.after(A_WHILE.multipliedBy(7), () -> tidy(service));
         });
     }
 
@@ -202,64 +191,33 @@ final class ByHandScenario {
     }
 
     private void handBack(ServiceName service) {
-        order(new ServiceOrder.HandsOn(0, false));
-        record(service).filter(record -> record.frozen() || record.is(ServiceState.DISABLED, ServiceState.STOPPED))
-                .ifPresent(record -> ask(record.frozen() ? ServiceRequest.UNFREEZE : ServiceRequest.ENABLE, service,
+        admin.order(new ServiceOrder.HandsOn(0, false));
+        admin.record(service).filter(one -> one.frozen() || one.is(ServiceState.DISABLED, ServiceState.STOPPED))
+                .ifPresent(one -> admin.ask(one.frozen() ? ServiceRequest.UNFREEZE : ServiceRequest.ENABLE, service,
                         someTarget(), () -> { }));
     }
 
     /** Stops the copies that the cluster has not adopted, until all is well. */
     private void tidy(ServiceName service) {
-        var resources = site.resources();
-        record(service).ifPresent(record -> RESOURCES.get(service.text()).forEach(resource ->
-                resources.nodesWith(resource).forEach(node -> {
-                    resources.stopped(node, RunningResources.OUTSIDE, resource);
-                    if (node.number() != record.holder()) {
-                        say("removes " + resource + " from " + node);
-                        resources.stopped(node, service.text(), resource);
-                    }
-                })));
+        admin.removeCopies(service, RESOURCES.get(service.text()));
         if (unwell().isEmpty()) {
             awaitWell();
         } else {
             handBack(service);
-            after(A_WHILE.multipliedBy(2), () -> tidy(service));
+            admin.after(A_WHILE.multipliedBy(2), () -> tidy(service));
         }
-    }
-
-    private Optional<ServiceRecord> record(ServiceName service) {
-        return managers().stream().limit(1).flatMap(manager -> manager.records().orElseThrow().stream())
-                .filter(record -> record.name().equals(service)).findFirst();
     }
 
     private void cutPower() {
         var machine = chance.oneOf(site.nodes()).machine();
-        say("cuts the power of " + machine);
+        admin.say("cuts the power of " + machine);
         machine.powerOff();
     }
 
     private void restartManager() {
         var node = chance.oneOf(site.nodes());
-        say("restarts rgmanager on " + node.machine());
+        admin.say("restarts rgmanager on " + node.machine());
         node.stopManager(false);
-        after(Duration.ofSeconds(1), node::startManager);
-    }
-
-    private void ask(ServiceRequest request, ServiceName service, int target, Runnable then) {
-        if (!managers().isEmpty()) {
-            say(request.words() + " " + service + " to " + target);
-            chance.oneOf(managers()).ask(new RgRequest.Act(request, service, target, false), _ -> then.run());
-        }
-    }
-
-    private void order(ServiceOrder order) {
-        if (!managers().isEmpty()) {
-            say(order.toString());
-            chance.oneOf(managers()).order(order);
-        }
-    }
-
-    private void say(String line) {
-        site.world().trace().say("by hand", line);
+        admin.after(Duration.ofSeconds(1), node::startManager);
     }
 }

@@ -7,12 +7,18 @@ import org.quorate.simulation.invariant.Eventually;
 
 /** All machines have all their daemons, and every service runs on exactly one of them. */
 public final class EveryServiceRuns implements Eventually {
+    /** The machines that lack a daemon, if any does. */
+    static Optional<String> missingDaemons(Site site) {
+        var incomplete = site.nodes().stream().filter(node -> !node.isComplete()).map(SimulatedNode::machine).toList();
+        return incomplete.isEmpty() ? Optional.empty() : Optional.of("daemons are missing on " + incomplete);
+    }
+
     @Override
     public Optional<String> missing(Site site) {
-        var incomplete = site.nodes().stream().filter(node -> !node.isComplete()).map(SimulatedNode::machine).toList();
-        if (!incomplete.isEmpty()) {
-            return Optional.of("daemons are missing on " + incomplete);
-        }
+        return missingDaemons(site).or(() -> missingService(site));
+    }
+
+    private static Optional<String> missingService(Site site) {
         for (var service : site.services()) {
             long owners = site.nodes().stream()
                     .filter(node -> site.resources().services(node.machine().id()).contains(service.text())).count();

@@ -71,6 +71,12 @@ public final class Scenario {
         return conf.replace("<rm ", "<rm central_processing=\"1\" ");
     }
 
+    /** The seed's fixture with another {@code <rm>} element. Half of the seeds have central processing. */
+    static String withServices(long seed, String rm) {
+        String conf = Simulation.text(fixture(seed)).replaceFirst("(?s)<rm .*</rm>", rm);
+        return seed / 4 % 2 == 0 ? conf : centrally(conf);
+    }
+
     private static String conf(long seed) {
         return conf(seed, fixture(seed));
     }

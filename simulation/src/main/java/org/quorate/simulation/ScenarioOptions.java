@@ -134,9 +134,14 @@ final class ScenarioOptions {
         select(given, HandsOffScenario::of);
     }
 
-    @Option(names = "--by-hand", description = "Resources are started by hand while services are stopped or paused.")
+    @Option(names = "--by-hand", description = "Resources are started by hand while services rest, wait or move.")
     void byHand(boolean given) {
         select(given, ByHandScenario::of);
+    }
+
+    @Option(names = "--namesakes", description = "Nodes have disks of their own under shared names, and scripts lie.")
+    void namesakes(boolean given) {
+        select(given, NamesakesScenario::of);
     }
 
     private void select(boolean given, LongFunction<Simulation> scenario) {

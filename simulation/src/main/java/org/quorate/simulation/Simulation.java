@@ -53,6 +53,7 @@ public final class Simulation {
     private List<Eventually> alone = List.of();
     private boolean some;
     private boolean leftAlone;
+    private boolean anyOrders = true;
 
     private Simulation(long seed, String replay, byte[] clusterConf) {
         this.seed = seed;
@@ -108,6 +109,12 @@ public final class Simulation {
     public Simulation servicesLeftAlone() {
         leftAlone = true;
         return this;
+    }
+
+    /** The only orders for services are those among the faults. */
+    Simulation withoutOtherOrders() {
+        anyOrders = false;
+        return servicesLeftAlone();
     }
 
     /** What is done once all is as it must be; after that it must be so again. */
@@ -191,7 +198,7 @@ public final class Simulation {
                 fault.oftener(times).begin(scene);
             }
         }
-        boolean ordered = !faults.isEmpty() && chance.permille(500);
+        boolean ordered = anyOrders && !faults.isEmpty() && chance.permille(500);
         if (ordered) {
             new Fault("orders", Duration.ofSeconds(15), _ -> administrator.giveOrder())
                     .begin(new FaultContext(site, chance.branch(), end));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -50,11 +51,37 @@ class BrokenRulesTest {
         }
     }
 
+    /** The failure of the first seed that has one. */
+    private static String firstFailure(LongFunction<Simulation> scenario, Consumer<Site> change) {
+        return LongStream.range(0, 20).mapToObj(seed -> failure(scenario.apply(seed).with(change)))
+                .flatMap(Optional::stream).findFirst().orElse("nothing");
+    }
+
     @Test
     void withoutProbesTheClusterAddsAnOwnerToWorkByHand() {
-        assertThat(LongStream.range(0, 20).mapToObj(seed -> failure(ByHandScenario.of(seed)
-                .with(site -> site.agents().blindProbes()))).flatMap(Optional::stream).findFirst())
-                .hasValueSatisfying(what -> assertThat(what).startsWith("an owner is added: "));
+        assertThat(firstFailure(ByHandScenario::duringHolds, site -> site.agents().blindProbes()))
+                .startsWith("an owner is added: ");
+    }
+
+    @Test
+    void withoutProbesAStartThatHasWaitedAddsAnOwner() {
+        assertThat(firstFailure(ByHandDuringWaits::of, site -> site.agents().blindProbes()))
+                .startsWith("an owner is added: ");
+    }
+
+    @Test
+    void aNamesakeWithTheSharedIdentityKeepsAServiceDown() {
+        assertThat(firstFailure(NamesakesScenario::of, site -> site.agents().falseAnswers().confuseIdentities()))
+                .startsWith("a service is kept down: ");
+    }
+
+    @Test
+    void aStartThatStartsNothingIsSeen() {
+        assertThat(firstFailure(NamesakesScenario::of, site -> site.world().watch(event -> {
+            if (event instanceof WorldEvent.ResourceStarted(var node, var service, _)) {
+                site.resources().stopped(node, service, "script:app");
+            }
+        }))).startsWith("a start is skipped: service:app");
     }
 
     @Test

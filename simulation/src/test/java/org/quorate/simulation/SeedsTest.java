@@ -34,7 +34,8 @@ class SeedsTest {
             new Seeds("wrong records", 60, WrongRecordsScenario::of),
             new Seeds("rules and orders", 100, RulesScenario::of),
             new Seeds("hands off", 60, HandsOffScenario::of),
-            new Seeds("work by hand", 100, ByHandScenario::of),
+            new Seeds("work by hand", 160, ByHandScenario::of),
+            new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")

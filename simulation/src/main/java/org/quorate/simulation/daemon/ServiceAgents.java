@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
@@ -26,18 +28,20 @@ import org.quorate.time.Moment;
 
 /** The agents of resources: what they start really runs, also if they say that they failed. */
 public final class ServiceAgents {
+    static final int FAILED = 1;
+    static final int NOT_RUNNING = 7;
+    static final int MISPLACED = 160;
+
     private static final String AGENT = "agent";
     private static final Duration SHORTEST_HANG = Duration.ofSeconds(20);
     private static final Duration LONGEST_HANG = Duration.ofSeconds(50);
-    private static final int FAILED = 1;
-    private static final int NOT_RUNNING = 7;
     private static final int STAYED = 150;
-    private static final int MISPLACED = 160;
 
     private final World world;
     private final RunningResources resources;
     private final Chance chance;
     private final Databases databases;
+    private final FalseAnswers falseAnswers = new FalseAnswers();
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
     private final List<Running> calls = new ArrayList<>();
@@ -75,6 +79,10 @@ public final class ServiceAgents {
 
     public Databases databases() {
         return databases;
+    }
+
+    public FalseAnswers falseAnswers() {
+        return falseAnswers;
     }
 
     /** Has somebody told of all calls from now on. */
@@ -169,12 +177,15 @@ public final class ServiceAgents {
         watchers.forEach(watcher -> watcher.told(use.node(), service, use.resource(), use.operation()));
         boolean fails = chance.permille(failurePermille);
         var takes = untilLaunch(use.node()).plus(duration(use));
-        if (use.real() && use.operation().equals("start")) {
+        if (use.real() && use.operation().equals("start") && !falseAnswers.hasNamesake(use.node(), use.resource())) {
             resources.started(use.node(), service, use.resource());
         }
         IntConsumer exits = code -> {
             agent.end();
-            by.at(world.time().now(), () -> exit.accept(new AgentEnded(name, call.node(), code)));
+            var ended = new AgentEnded(name, call.node(), code, "", AgentEnded.Cause.EXITED,
+                    use.operation().equals("probe") && code != FAILED
+                            ? falseAnswers.identity(use.node(), use.resource()) : Identity.UNKNOWN);
+            by.at(world.time().now(), () -> exit.accept(ended));
         };
         Consumer<Boolean> finish = failing -> exits.accept(end(use, call, failing));
         if (call.type().equals("db") && (!use.probe() || isRunning(use) && !blind)) {
@@ -238,7 +249,17 @@ public final class ServiceAgents {
         if (use.probe() && blind) {
             return NOT_RUNNING;
         }
-        int code = switch (use.operation()) {
+        var untrue = fails || isRunning(use) ? OptionalInt.empty()
+                : falseAnswers.exitCode(use.node(), use.resource(), use.operation());
+        int code = untrue.orElseGet(() -> carryOut(use, call, fails));
+        if (code != 0) {
+            failed(use);
+        }
+        return code;
+    }
+
+    private int carryOut(Use use, RunAgent call, boolean fails) {
+        return switch (use.operation()) {
             case "probe" -> fails ? FAILED : search(use);
             case "start" -> {
                 // It runs by now at the latest, whatever has been done to it meanwhile.
@@ -258,10 +279,6 @@ public final class ServiceAgents {
             case "migrate" -> fails ? STAYED : migrate(use, call.arguments().getFirst());
             default -> fails ? FAILED : 0;
         };
-        if (code != 0) {
-            failed(use);
-        }
-        return code;
     }
 
     private int search(Use use) {

@@ -1,11 +1,13 @@
 package org.quorate.simulation.world;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.api.cman.NodeId;
+import org.quorate.time.Moment;
 
 /**
  * The resources that really run on each node: resources begin to run when their agent begins to start them, and end
@@ -16,8 +18,8 @@ public final class RunningResources {
 
     private final World world;
     private final SortedMap<NodeId, SortedMap<String, SortedSet<String>>> running = new TreeMap<>();
-    /** The resources on each node whose last start was made by hand. */
-    private final SortedSet<String> byHand = new TreeSet<>();
+    /** The resources on each node whose last start was made by hand, each with the moment of that start. */
+    private final SortedMap<String, Moment> byHand = new TreeMap<>();
 
     /** Nothing runs. */
     public RunningResources(World world) {
@@ -40,11 +42,16 @@ public final class RunningResources {
     /** The same without the cluster. */
     public void startedByHand(NodeId node, String service, String resource) {
         started(node, service, resource);
-        byHand.add(node + " " + resource);
+        byHand.put(node + " " + resource, world.time().now());
     }
 
     public boolean wasStartedByHand(NodeId node, String resource) {
-        return byHand.contains(node + " " + resource);
+        return startByHand(node, resource).isPresent();
+    }
+
+    /** When the resource was last started on that node, if that was by hand. */
+    public Optional<Moment> startByHand(NodeId node, String resource) {
+        return Optional.ofNullable(byHand.get(node + " " + resource));
     }
 
     /** It runs no more. */
