@@ -46,6 +46,8 @@
     <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
     <!-- Most tests end before the optimizing JIT would pay off. -->
     <quorate.test.jit>-XX:TieredStopAtLevel=1</quorate.test.jit>
+    <!-- The validator looks up the names in a cluster.conf. No test asks a name server for made-up ones. -->
+    <quorate.test.names>-Djdk.net.hosts.file=/etc/hosts</quorate.test.names>
     <!-- The tests to run, as a JUnit tag expression. CONTRIBUTING.md explains the tags. -->
     <quorate.tags>!nightly</quorate.tags>
     <!-- Those of them that run in the phase test. The others follow in the phase integration-test. -->
@@ -295,7 +297,8 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>
-              -ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} --enable-native-access=ALL-UNNAMED @{quorate.coverage.agent}
+              -ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} ${quorate.test.names} --enable-native-access=ALL-UNNAMED
+              @{quorate.coverage.agent}
             </argLine>
             <environmentVariables>
               <!-- As the launcher sets it: the locale limits the letters that Java can pass to a program. -->
@@ -304,8 +307,6 @@
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
-              <!-- The validator looks up the names in a cluster.conf. No test asks a name server for made-up ones. -->
-              <jdk.net.hosts.file>/etc/hosts</jdk.net.hosts.file>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -10,6 +10,10 @@
   <artifactId>quorate-cman</artifactId>
   <name>Quorate cman</name>
   <description>Membership over multicast heartbeat, votes and quorum, ordered group messages</description>
+  <properties>
+    <!-- cmand has a resolver of its own, which a hosts file would replace. -->
+    <quorate.test.names/>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
