@@ -138,8 +138,8 @@ public enum ProblemKind {
             "If it is a copy, the service can run twice, so stop it on {1}. If it is not, give the resource"
                     + " __no_probe_on=\"{1}\" in cluster.conf."),
     NAMESAKE(Severity.WARNING, "{2} of {0} means another object on {1} than on the other nodes",
-            "The service tries {1} last, because it would not find its data there. Name a disk by its UUID or its"
-                    + " path in /dev/disk/by-id, or keep the service off {1} with a restricted failover domain."),
+            "The service avoids {1}, so name a shared disk by its UUID or its path in /dev/disk/by-id, or leave {1}"
+                    + " out of a restricted failover domain." + Remedy.OVERRULING),
     UNPROBED(Severity.WARNING, "The members were not probed for stray copies",
             "Remove the cause, then run quorate check --now again."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",

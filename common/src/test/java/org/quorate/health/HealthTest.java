@@ -243,7 +243,7 @@ class HealthTest {
         n2 sees PART NAME_ONLY            | critical | stray-copy              | a start goes to n2
         n2 sees PART OUT_OF_DOMAIN        | warning  | possible-copy           | __no_probe_on="n2"
         n2 sees UNKNOWN NAME_ONLY         | warning  | probe-failed            | at the risk of two copies
-        n2 sees MISPLACED NAMESAKE        | warning  | namesake                | tries n2 last
+        n2 sees MISPLACED NAMESAKE        | warning  | namesake                | avoids n2
         n2 sees MISPLACED OVERRULED       | warning  | finding-overruled       | can run twice
         n2 sees START_FAILED              | warning  | start-failed            | quorate service clear web.
         n2 breaks apart from db, no root  | warning  | rule-broken             | relax the rule.

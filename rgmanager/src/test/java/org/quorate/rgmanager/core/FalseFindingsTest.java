@@ -372,6 +372,16 @@ class FalseFindingsTest {
         assertThat(afterPowerCut()).as(because).isEqualTo(owner);
     }
 
+    @ParameterizedTest
+    @CsvSource({"pair, 2", "all, 3"})
+    void theStopAfterABootSparesWhatIsNeitherProbedNorPermitted(String domain, int stops) {
+        create(service(domain, APP.replace("/>", " __no_probe_on='n3'/>")));
+
+        cluster.pass(30);
+
+        assertThat(world.calls).filteredOn(call -> call.agent().line().equals("[stop] script:app")).hasSize(stops);
+    }
+
     @Test
     void aManagerOfTheLastReleaseHearsOfEachCopyThatCounts() {
         create(service("all", DISK + APP));

@@ -233,7 +233,7 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
             return seen.words(node) + "; " + clear + " forgets that";
         }
         if (!objects(seen)) {
-            return seen.words(node);
+            return seen.words(node) + (seen.has(Credence.NAMESAKE) ? overruling(name, node) : "");
         }
         String found = seen.words(node) + " (found at " + Instant.ofEpochSecond(seen.since()) + ")";
         if (awaitsResume(seen)) {
@@ -242,7 +242,11 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
         String remedy = !seen.kind().isStray() ? "repair it there"
                 : cluster.isOnline(seen.node()) ? "stop, unmount or demote it there by hand"
                 : "start rgmanager there, or make sure that it has stopped and run " + clear;
-        return found + "; " + remedy + ". At the risk of two copies, quorate service overrule " + name + " " + node
+        return found + "; " + remedy + overruling(name, node);
+    }
+
+    private static String overruling(String service, String node) {
+        return ". At the risk of two copies, quorate service overrule " + service + " " + node
                 + " overrules this finding once, and " + ProbeExemption.setting(node) + " in cluster.conf for good";
     }
 }

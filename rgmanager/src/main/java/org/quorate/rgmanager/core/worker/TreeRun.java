@@ -205,6 +205,13 @@ final class TreeRun {
                 .filter(root -> root.resource().rule().noOp() && root.path().equals(agent.node())).isPresent();
     }
 
+    /** Where a service may not run and a resource is not probed, its name stands for something of the node's own. */
+    private boolean isSpared(RunAgent agent) {
+        return precaution && !configuration.allows(service, context.self())
+                && configuration.root(service).stream().flatMap(TreeNode::subtree).anyMatch(use ->
+                        use.path().equals(agent.node()) && !use.isProbedOn(context.nameOf(context.self())));
+    }
+
     /** The check of an unmanaged resource passes. Its stop is never skipped: the lock would go while it runs. */
     private boolean isUnmanagedCheck(String path) {
         return isCheck() && context.isUnmanaged(path);
@@ -227,7 +234,7 @@ final class TreeRun {
                         && (!context.mayStartResources(service, configuration)
                                 || new SightingRules(context, service).leadOf(List.of(agent.node())).isPresent()) ->
                     step = walk.on(new OperationEnded(agent.node(), 1), context.now());
-                case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) ->
+                case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) || isSpared(agent) ->
                         step = walk.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
                     var search = searchBefore(agent);
