@@ -132,6 +132,9 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         if (credence == Credence.NAMESAKE) {
             return name + " means another object on " + nodeName + " than on the other nodes";
         }
+        if (credence == Credence.DOUBTED) {
+            return "the status check of " + name + " is not believed on " + nodeName;
+        }
         return switch (kind) {
             case WHOLE -> service + " runs on " + nodeName + ", where the cluster has not started it";
             case PART, DUPLICATE -> name + " is active on " + nodeName + ", where the cluster has not started it";
