@@ -122,10 +122,12 @@ final class Starts {
     /** Whether a node might be chosen if it were there. Among equal ones, that matters only for several services. */
     private boolean couldGet(int node) {
         var configuration = cluster.configuration();
-        var all = Stream.concat(cluster.online().stream(), Stream.of(node)).toList();
-        Predicate<Integer> best = one -> configuration.score(service, one, all, record) == Score.BEST;
-        return best.test(node) && !configuration.maintained().contains(node) && cluster.ban(service, node).isEmpty()
-                && (cluster.declared().size() > 1 || cluster.online().stream().noneMatch(best));
+        var all = Stream.concat(cluster.online().stream(), Stream.of(node))
+                .filter(one -> !configuration.maintained().contains(one) && cluster.ban(service, one).isEmpty())
+                .toList();
+        Predicate<Integer> best = one -> all.contains(one)
+                && configuration.score(service, one, all, record) == Score.BEST;
+        return best.test(node) && (cluster.declared().size() > 1 || cluster.online().stream().noneMatch(best));
     }
 
     private Target place() {
