@@ -138,7 +138,9 @@ public final class EssentialsGuard implements AutoCloseable {
             return OptionalInt.empty();
         }
         if (call.isProbe() || call.operation().equals(RunAgent.PROBE)) {
-            return OptionalInt.of(AgentExit.NOT_RUNNING);
+            // Other nodes may reach this node's system disk, and must learn that it is in use.
+            return essential.claim().kind() == Claim.Kind.DEVICE ? OptionalInt.empty()
+                    : OptionalInt.of(AgentExit.NOT_RUNNING);
         }
         String why = call.type() + ":" + call.name() + " " + essential.predicate();
         if (call.operation().equals("start") && mount.filter(state -> !state.asClaimed()).isPresent()) {

@@ -47,7 +47,7 @@ class EssentialsGuardTest {
         ip address='10.0.0.2'                                                 | 0 0 7 -
         ip address='10.0.0.3'                                                 | - - - -
         systemd unit='rgmanager'                                              | 0 0 7 0
-        fs device='/dev/block/8:0' mountpoint='/srv'                          | 1 0 7 0
+        fs device='/dev/block/8:0' mountpoint='/srv'                          | 1 0 - 0
         fs device='/dev/shared' mountpoint='/var'                             | 1 0 7 0
         netfs mountpoint='/var'                                               | 1 0 7 0
         fs name='recorded' device='/dev/block/8:16' mountpoint='/var'         | 0 0 7 0
