@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.simulation.world.RunningResources;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
@@ -253,6 +254,8 @@ public final class Rgmanager {
         var resources = node.site().resources();
         var id = node.machine().id();
         resources.services(id).stream().filter(service -> !isReservedEverywhere(node.site(), id, service))
+                // No lock protects a mount that somebody has made elsewhere on the node after its probe.
+                .filter(service -> !service.equals(RunningResources.OUTSIDE))
                 .flatMap(service -> resources.resources(id, service).stream())
                 // A start that gives up beside a copy made by hand has never protected that copy.
                 .filter(one -> !resources.wasStartedByHand(id, one))
