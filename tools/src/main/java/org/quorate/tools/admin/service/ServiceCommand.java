@@ -160,9 +160,10 @@ public final class ServiceCommand {
     }
 
     @Command(name = "overrule", description = "Let a probe's finding on a node not count. If it is right, the service"
-            + " can then run twice.")
+            + " can then run twice.", footer = "To overrule it for good, set __no_probe_on=NODE on the resource.")
     int overrule(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
-            @Parameters(paramLabel = NODE) String node) throws IOException, InterruptedException {
+            @Parameters(paramLabel = NODE, description = "The node on which it was found.") String node)
+            throws IOException, InterruptedException {
         return options.run(paths -> new ServiceOrders(paths, service).overrule(node));
     }
 

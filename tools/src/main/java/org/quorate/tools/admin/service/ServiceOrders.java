@@ -257,7 +257,7 @@ public final class ServiceOrders {
         var findings = status.evidence().findings().stream().filter(one -> one.subject().equals(name.text())
                 && one.names().contains(node) && one.is(ProblemKind.STRAY_COPY, ProblemKind.POSSIBLE_COPY,
                         ProblemKind.PROBE_FAILED, ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED));
-        return change.with(findings.map(one -> Effect.NONE.noting("This finding no longer counts, until it ends: "
+        return change.with(findings.map(one -> Effect.NONE.noting("This finding will not count, until it ends: "
                         + one.title() + (one.cause().isEmpty() ? "." : " (" + one.cause() + ")."))
                 .noting("If it is a copy, " + name + " can run twice, and its data can be destroyed."))
                 .reduce(Effect.NONE, Effect::and).and(change.effect()));
