@@ -122,7 +122,9 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
     /** The agent's words and the identity that it has told, if there are any. */
     public Optional<String> details() {
         String identity = found.getOrDefault(resource, UNANSWERED);
-        String told = identity.isEmpty() || identity.equals(UNANSWERED) ? "" : " (" + identity + ")";
+        // The last mark is the one that people know, such as a UUID.
+        String told = identity.isEmpty() || identity.equals(UNANSWERED) ? ""
+                : " (" + identity.substring(identity.lastIndexOf(' ') + 1) + ")";
         return Optional.of(output).filter(text -> !text.isEmpty()).map(text -> text + told);
     }
 

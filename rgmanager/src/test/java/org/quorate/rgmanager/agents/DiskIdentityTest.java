@@ -88,6 +88,25 @@ class DiskIdentityTest {
         }
     }
 
+    @ParameterizedTest(name = "{0}, configured as {1}: {2}")
+    @CsvSource({"ln, /dev/absent, 160", "cp, /dev/absent, 7", "cp, shared, 7"})
+    void findsTheOwnersDiskUnderAnotherName(String making, String name, int status) throws IOException {
+        try (var node = new Installed(folder); var disk = node.loopDevice()) {
+            var owners = probe(node, disk.name()).identity();
+            var other = node.sh("cd " + folder + "; " + making + " image second; losetup -f --show second").strip();
+            try {
+                node.sh("mount -m " + other + " " + folder + "/data");
+                var probe = node.agent("fs", "probe", Map.of("device", name.replace("shared", disk.name()),
+                        "mountpoint", "/data"), "QUORATE_OWNER_IDENTITY", owners.text());
+
+                assertThat(probe.status()).as(probe.output()).isEqualTo(status);
+                assertThat(probe.identity().compare(owners)).isEqualTo(status == 7 ? Match.UNKNOWN : Match.SAME);
+            } finally {
+                node.sh("losetup -d " + other + "; umount " + other);
+            }
+        }
+    }
+
     @Test
     void findsADiskThatBlkidsCacheHides() throws IOException {
         try (var node = new Installed(folder); var disk = node.loopDevice()) {

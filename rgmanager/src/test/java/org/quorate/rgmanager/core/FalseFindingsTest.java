@@ -182,6 +182,31 @@ class FalseFindingsTest {
     }
 
     @Test
+    void suchAScriptIsAdoptedWhereItRunsWithItsAddress() {
+        boot(service("all", "<ip address='10.0.0.1'/>" + APP));
+        cluster.act(DISABLE, "a", 0);
+        cluster.startByHand(2, "a", "ip:10.0.0.1", "script:app");
+        world.exitCodes.put("status script:app", 0);
+
+        assertThat(cluster.act(ENABLE, "a", 0).owner()).isEqualTo(2);
+        assertThat(cluster.starts()).isEmpty();
+    }
+
+    @Test
+    void anIdentityThatNoRoundCouldCompareIsComparedLater() {
+        create(service("all", DISK));
+        world.identities.clear();
+        mountOnThird("uuid=own");
+        cluster.pass(30);
+        assertThat(owner()).isZero();
+
+        world.identities.put("probe fs:disk", "uuid=shared");
+        cluster.pass(15);
+
+        assertThat(owner()).isEqualTo(1);
+    }
+
+    @Test
     void aCopyThatIsStartedDuringTheClustersStartIsFound() {
         boot(service("all", "<ip address='10.0.0.1'/>" + APP));
         cluster.act(DISABLE, "a", 0);

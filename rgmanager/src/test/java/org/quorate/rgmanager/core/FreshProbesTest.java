@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
@@ -135,6 +136,23 @@ class FreshProbesTest {
         cluster.pass(90);
 
         assertThat(owner()).as(cluster::story).isEqualTo(3);
+    }
+
+    @Test
+    void aStartWaitsForTheRestartOfAManagerThatOwesItsAnswer() {
+        boot(service(DISK));
+        cluster.act(DISABLE, "a", 0);
+        cluster.startByHand(3, "a", "fs:disk");
+        world.node(3).hangs = true;
+        long client = world.ask(world.node(2), new RgRequest.Act(ENABLE, A, 1, false));
+        cluster.pass(20);
+
+        world.crashManager(world.node(3));
+        world.node(3).hangs = false;
+        cluster.pass(3);
+        world.startManager(world.node(3));
+
+        assertThat(((RgReply.Ended) cluster.answerTo(client)).why()).contains("on n3");
     }
 
     @Test

@@ -26,6 +26,8 @@ public final class ManagerMembers {
     private final SortedSet<Integer> settled = new TreeSet<>();
     /** Managers that announced their shutdown; dropped with the first epoch that lacks that joining. */
     private final SortedSet<Integer> exiting = new TreeSet<>();
+    /** The members whose manager has gone without saying so, and is not back. */
+    private final SortedSet<Integer> lost = new TreeSet<>();
     /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
     /** Whether this node is in {@link #maintained}, or about to be, because it is to be fenced. */
@@ -51,6 +53,8 @@ public final class ManagerMembers {
         var joined = new TreeMap<Integer, Long>();
         epoch.members().stream().filter(m -> m.isIn(GROUP))
                 .forEach(m -> joined.put(m.id().number(), m.groups().get(GROUP)));
+        online().stream().filter(node -> !joined.containsKey(node)).forEach(lost::add);
+        lost.removeIf(node -> joined.containsKey(node) || !isMember(node));
         exiting.removeIf(node -> !joined.containsKey(node) || !joined.get(node).equals(managers.get(node)));
         managers = Collections.unmodifiableSortedMap(joined);
         settled.clear();
@@ -170,6 +174,11 @@ public final class ManagerMembers {
     private void chooseSteward() {
         steward = managers.keySet().stream().filter(node -> !exiting.contains(node))
                 .min(Comparator.comparing(managers::get)).orElse(0);
+    }
+
+    /** The members whose manager has crashed or was killed, and is about to be restarted. */
+    public List<Integer> lost() {
+        return List.copyOf(lost);
     }
 
     /** Whether a node's manager is ending. */

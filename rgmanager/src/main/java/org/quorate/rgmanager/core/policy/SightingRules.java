@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.policy;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -169,7 +170,7 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
      * @param named the node that an administrator has named for the start; 0 for none
      */
     public Optional<String> againstTakingCharge(int named) {
-        return unadopted(strays())
+        return unadopted(strays()).sorted(Comparator.comparing(seen -> !seen.isIdentifiedCopy()))
                 .filter(seen -> seen.node() != named || seen.is(Kind.MISPLACED) || against(named).isPresent())
                 .findFirst().map(this::advice).or(() -> unanswered(named));
     }

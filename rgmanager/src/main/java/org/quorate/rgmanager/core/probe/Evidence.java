@@ -52,7 +52,10 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
             return differs && credibility.doubts(reading) ? Credence.DOUBTED
                     : scope.mayRunHere() && !differs ? Credence.FULL : Credence.NAME_ONLY;
         }
-        return credibility.doubts(reading) || scope.lacksAnAgent() ? Credence.DOUBTED : Credence.NAME_ONLY;
+        // The others may only echo the copy that runs here, together with the service's address or disk.
+        boolean doubted = credibility.doubts(reading) && readings.stream().noneMatch(other ->
+                PartNames.isIdentifiable(other.use()) && other.is(State.ACTIVE) && has(other, Credence.FULL));
+        return doubted || scope.lacksAnAgent() ? Credence.DOUBTED : Credence.NAME_ONLY;
     }
 
     /** Until a service has had an owner, a permitted node that runs a resource as configured is as good as one. */

@@ -44,18 +44,23 @@ final class Identities {
         return context.attribute(0, AttributeNames.identity(part.name())).map(Identity::new);
     }
 
+    /** The identity that the last owner has told of a resource. */
+    Optional<Identity> ofOwner(TreeNode use) {
+        return PartNames.identified(use).flatMap(this::ofOwner);
+    }
+
     /** Whether a resource has an identity that no owner has told yet. */
     boolean isMissing(TreeNode use) {
         return PartNames.identified(use).filter(part -> ofOwner(part).isEmpty()).isPresent();
     }
 
-    /** Whether a reading tells an identity, and no round has compared that yet; true once. */
+    /** Whether a reading tells an identity, and no round has compared that; true once until {@link #compareAgain}. */
     boolean takeUncompared(Reading reading) {
         return reading.identity().isKnown() && match(reading) == Match.UNKNOWN && PartNames.identified(reading.use())
                 .filter(part -> ofOthers.putIfAbsent(part, List.of()) == null).isPresent();
     }
 
-    /** A manager has joined, which may tell what no round has told yet. */
+    /** A later round may tell what none has told yet, as when a node has joined or has released its locks. */
     void compareAgain() {
         ofOthers.values().removeIf(List::isEmpty);
     }

@@ -29,6 +29,8 @@ final class ProbeRounds {
     private static final Duration HEAD_START = Duration.ofSeconds(1);
     /** A member waits this long for the version of cluster.conf that it is to probe by. */
     private static final Duration FOR_UPDATE = Duration.ofSeconds(15);
+    /** A member still has its disks and programs, so rounds wait this long for the restart of its lost manager. */
+    private static final Duration FOR_RESTART = Duration.ofSeconds(10);
     private static final int REMEMBERED = 8;
 
     private final CoreContext context;
@@ -39,6 +41,8 @@ final class ProbeRounds {
     private final SortedMap<Long, Round> open = new TreeMap<>();
     /** The last {@link #REMEMBERED} shared requests of this epoch; the same on all members. */
     private final Deque<Probe> shared = new ArrayDeque<>();
+    /** The members whose manager was lost at the last agreement, each with the end of the wait for it. */
+    private final SortedMap<Integer, Moment> restarting = new TreeMap<>();
     /** The number of rounds that have begun in this epoch; the same on all members. */
     private long begun;
     /** Whether a request was added since the last {@link #look} began. */
@@ -110,10 +114,11 @@ final class ProbeRounds {
 
     private void schedule(Wanted one) {
         boolean defers = one.request.isShared() && context.members().steward() != context.self();
-        one.sendAt = Optional.of(defers ? context.now().plus(HEAD_START) : context.now());
-        if (defers) {
-            context.wake(HEAD_START, new ServicesEvent.RecoveryDue());
-        }
+        var due = Stream.concat(Stream.of(defers ? context.now().plus(HEAD_START) : context.now()),
+                restarting.values().stream()).reduce((first, other) -> first.isBefore(other) ? other : first);
+        one.sendAt = due;
+        due.filter(context.now()::isBefore).ifPresent(later ->
+                context.wake(context.now().until(later), new ServicesEvent.RecoveryDue()));
     }
 
     /** The requests that this manager waits for. */
@@ -122,6 +127,9 @@ final class ProbeRounds {
     }
 
     void agreed() {
+        var lost = context.members().lost();
+        restarting.keySet().retainAll(lost);
+        lost.forEach(node -> restarting.putIfAbsent(node, context.now().plus(FOR_RESTART)));
         open.clear();
         shared.clear();
         begun = 0;

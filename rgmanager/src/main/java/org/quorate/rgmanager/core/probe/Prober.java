@@ -190,7 +190,9 @@ final class Prober {
         // Some agents tell the role of a running instance only in an ordinary check.
         var plain = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
                 ? WalkStep.RunAgent.of(use, "status", 0) : WalkStep.RunAgent.search(use)).orElseThrow().asProbe();
-        var call = scope.purpose() == ProbePurpose.ROUTINE ? plain : plain.identifying();
+        var asked = scope.purpose() == ProbePurpose.ROUTINE ? plain : plain.identifying();
+        var call = identities.ofOwner(use).filter(_ -> !scope.isHeldHere())
+                .map(owners -> asked.lookingFor(owners.text())).orElse(asked);
         var caller = Probes.caller(scope.service());
         if (use.role() == Role.REPLICA) {
             context.calls().beginFor(scope.instance(), caller, new PlanVariables(scope.by(), scope.service(),

@@ -167,9 +167,6 @@ public final class Probes {
         if (looks && newcomers.contains(context.self())) {
             schedule.joined(cleaned::contains);
         }
-        if (!newcomers.isEmpty()) {
-            prober.identities().compareAgain();
-        }
         cleaned.clear();
     }
 
@@ -229,6 +226,7 @@ public final class Probes {
     /** A few seconds have passed. */
     public void tick() {
         if (context.agreed()) {
+            prober.identities().compareAgain();
             schedule.tick();
         }
     }

@@ -83,6 +83,11 @@ public sealed interface WalkStep {
             return with(IDENTIFY_VARIABLE, "1");
         }
 
+        /** The same probe, which also looks for the object with this identity under any other name. */
+        public RunAgent lookingFor(String identity) {
+            return with("QUORATE_OWNER_IDENTITY", identity);
+        }
+
         /** The same stop, marked as one on a node that has no reason to think that it runs the resource. */
         public RunAgent asPrecaution() {
             return with("QUORATE_PRECAUTION", "1");
