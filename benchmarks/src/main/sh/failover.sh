@@ -39,7 +39,9 @@ configuration() {
 
 # started NODE: how many services have been started there; owned NODE N: how many it says that node N has.
 log=/var/log/cluster/rgmanager.log
-started() { site enter "$1" grep -c 'Service service:.* started$' $log || :; }
+# The log can have a line twice: with milliseconds, and in RHCS's format, which begins with the month's name.
+start_line='^[0-9].*Service service:.* started$'
+started() { site enter "$1" grep -c "$start_line" $log || :; }
 owned() { site enter "$1" clustat 2>/dev/null | grep -c "crowd$2 .*started" || :; }
 
 begin() {
@@ -117,9 +119,9 @@ measure() {
 seconds() { awk -F'[- :.]' '{ printf "%.3f\n", ($4 * 60 + $5) * 60 + $6 + $7 / 1000 }'; }
 
 report() {
-    fenced=$(site enter crowd1 grep -h 'fence crowd3 success' /var/log/cluster/fenced.log | tail -n 1 | seconds)
+    fenced=$(site enter crowd1 grep -h '^[0-9].*fence crowd3 success' /var/log/cluster/fenced.log | tail -n 1 | seconds)
     for n in 1 2; do
-        site enter "crowd$n" grep -h 'Service service:.* started$' $log | tail -n +$((before[n] + 1))
+        site enter "crowd$n" grep -h "$start_line" $log | tail -n +$((before[n] + 1))
     done | seconds | sort -n > "$work/times"
     awk -v name="$1" -v fenced="$fenced" -v cut="$cut" -v one="$one" -v cores="$(nproc)" '
         NR == 1 { first = $1 } { last = $1 }
