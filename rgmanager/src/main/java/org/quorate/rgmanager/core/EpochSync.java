@@ -177,7 +177,10 @@ public final class EpochSync {
         notices.agreed(complete);
         // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
         concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)
-                .forEach(s -> notices.changed(before.get(s), context.record(s)));
+                .forEach(s -> {
+                    notices.changed(before.get(s), context.record(s));
+                    context.startProbes().written(before.get(s), context.record(s));
+                });
         learnHistory(complete);
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
