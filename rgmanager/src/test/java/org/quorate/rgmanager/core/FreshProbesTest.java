@@ -204,6 +204,29 @@ class FreshProbesTest {
         assertThat(owner()).as(cluster::story).isEqualTo(3);
     }
 
+    /** The agreement of the epoch that follows the fencing may be what records the service as stopped. */
+    @ParameterizedTest(name = "from n{0} to n{1}")
+    @CsvSource({"1, 2", "1, 3", "2, 1", "2, 3", "3, 1", "3, 2"})
+    void aFailoverToAnyMemberWaitsForNoProbe(int lost, int heir) {
+        boot("""
+                <failoverdomains><failoverdomain name='two' ordered='1'><failoverdomainnode name='n%d' priority='1'/>
+                  <failoverdomainnode name='n%d' priority='2'/></failoverdomain></failoverdomains>
+                <service name='a' domain='two'>%s</service>""".formatted(lost, heir, APP));
+        assertThat(owner()).isEqualTo(lost);
+        world.calls.clear();
+        world.probes.clear();
+
+        world.fencingMakesAnEpoch = true;
+        world.node(lost).staysOff = true;
+        world.crash(world.node(lost));
+        for (int step = 0; step < 6000 && cluster.starts().isEmpty(); step++) {
+            world.runUntil(world.now().plus(Duration.ofMillis(10)));
+        }
+
+        assertThat(world.holder(A)).as(cluster::story).isEqualTo(heir);
+        assertThat(world.probes).isEmpty();
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({"a failed check, 0", "a lost node, 0", "a drain, 0", "an orderly leave, 2"})
     void aProbeThatHangsHardlyLengthensAnOutage(String cause, int seconds) {
