@@ -53,6 +53,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
                 || setting("network-fencing").isPresent();
     }
 
+    /** Whether the agent switches nothing, and only waits for a message from the node's crash kernel. */
+    public boolean onlyListens() {
+        return agentName().equals("fence_kdump");
+    }
+
     /** This use without its action: equal for the two elements that switch one outlet off and on. */
     public FenceDevice plug() {
         return new FenceDevice(name, agent, own.stream()

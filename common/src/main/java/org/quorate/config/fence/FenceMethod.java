@@ -21,6 +21,11 @@ public record FenceMethod(String name, List<FenceDevice> devices) {
         return !devices.isEmpty() && devices.stream().noneMatch(device -> device.agentName().equals("fence_manual"));
     }
 
+    /** Whether it has devices, and none of them {@linkplain FenceDevice#onlyListens switches anything}. */
+    public boolean onlyListens() {
+        return !devices.isEmpty() && devices.stream().allMatch(FenceDevice::onlyListens);
+    }
+
     /** Eight hexadecimal digits that change with the devices' settings, passwords aside. Equal in every process. */
     public String fingerprint() {
         var text = devices.stream().map(FenceDevice::plug).distinct()
