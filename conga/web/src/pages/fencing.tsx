@@ -33,7 +33,7 @@ import { fencedAt, HasFenced, NotFenced, WatchdogProof } from './proofs';
 /** After this time, a test counts as old. */
 const PROOF_MS = 30 * 86_400_000;
 
-const FAILED_CHECK = /^(fence-device-fails|wrong-plug)$/;
+const FAILED_CHECK = /^(fence-device-fails|wrong-plug|not-unfenced)$/;
 
 const testsDone = signal(0);
 

@@ -28,6 +28,13 @@ public final class TestReport {
                 answer.why()));
     }
 
+    /** Like {@link #add(String, StatusCheck.Answer)}, but leaves out an "off" that is about to be out of date. */
+    public void add(String node, StatusCheck.Answer answer, OffVerdict verdict) {
+        if (verdict != OffVerdict.UNFENCING_DUE) {
+            add(node, answer);
+        }
+    }
+
     /** The answers so far. */
     public List<DeviceAnswer> answers() {
         return List.copyOf(answers);

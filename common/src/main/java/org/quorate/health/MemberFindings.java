@@ -8,8 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.MissingUnfence;
 
 /** The problems that members report of themselves. A member may have several reports, each with a part. */
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
@@ -51,8 +53,8 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                 .because("the agent " + check.type() + " has not returned").since(check.sinceMillis())));
         // The device of an absent node may have no power either.
         report.fencing().checks().stream().filter(check -> members.contains(new NodeName(check.node())))
-                .map(check -> (check.calledOff() ? ProblemKind.WRONG_PLUG : ProblemKind.FENCE_DEVICE_FAILS)
-                        .ofNode(check.node(), check.device()).because(check.why()).since(check.sinceMillis()))
+                .map(check -> kindOf(check).ofNode(check.node(), check.device()).because(check.why())
+                        .since(check.sinceMillis()))
                 .forEach(problems::add);
         var lacks = byService(report.lacks());
         services.stream().filter(one -> lacks.containsKey(one.name()) && !one.state().equals("disabled"))
@@ -61,6 +63,16 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
         byService(report.atBoot()).forEach((service, files) ->
                 problems.add(ProblemKind.STARTS_AT_BOOT.ofService(service, node).because("see " + files)));
         return problems;
+    }
+
+    /** A member of release 0.5.0 does not tell a missing unfencing from a wrong plug, so any member's word counts. */
+    private ProblemKind kindOf(FenceReply.FailedCheck check) {
+        if (!check.calledOff()) {
+            return ProblemKind.FENCE_DEVICE_FAILS;
+        }
+        var missing = new MissingUnfence(check.node(), check.device());
+        return probes.stream().anyMatch(member -> member.notUnfenced().contains(missing)) ? ProblemKind.NOT_UNFENCED
+                : ProblemKind.WRONG_PLUG;
     }
 
     /** The check of an instance counts for its service. */

@@ -41,6 +41,9 @@ public enum ProblemKind {
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
             "Fencing could report success and leave it running. Correct the plug or machine name."),
+    NOT_UNFENCED(Severity.CRITICAL, "{0} runs, but is not unfenced at fence device {1}",
+            "Shared storage may refuse its writes, and fencing may cut nothing off. Run fence_node -U on {0}; if no"
+                    + " node is unfenced yet, first move the services with shared disks to one node, and begin there."),
     STRAY_COPY(Severity.CRITICAL, "{2} of {0} is active on {1}, where the cluster has not started it",
             "The service starts on no other node until you stop or unmount it on {1}."
                     + Remedy.OVERRULING),

@@ -38,6 +38,8 @@ class HealthTest {
             critical | web stopped, instances replica replica failed        | no-primary instance-failed
             critical | web stopped, instances stopped stopped stopped       | service-down
             critical | called off                                           | wrong-plug
+            critical | called off, n2 misses the unfencing at pdu           | not-unfenced
+            critical | called off, n2 misses the unfencing at san           | wrong-plug
             critical | n3 lost, on n3                                       | node-lost service-unknown no-spare-vote
             critical | n3 apart                                             | node-cut-off no-spare-vote
             critical | n2 offline, n3 offline                               | no-quorum node-absent node-absent

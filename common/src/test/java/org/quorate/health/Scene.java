@@ -32,6 +32,7 @@ import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
+import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.Obstacle;
 import org.quorate.wire.internal.OrderFacts;
 import org.quorate.wire.internal.PassedTest;
@@ -114,7 +115,8 @@ final class Scene {
                 after("untestable ").collect(Collectors.toMap(device -> device, _ -> "no status")),
                 after(node + " has the setting ").toList(), "", List.of(),
                 after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList(),
-                after("essential ").map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList());
+                after("essential ").map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList(),
+                after(node + " misses the unfencing at ").map(device -> new MissingUnfence("n3", device)).toList());
     }
 
     /** The kind that rgmanager gives a decision with these words. */

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.internal.DeviceAnswer;
+import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.PassedTest;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
@@ -116,7 +119,49 @@ class DeviceChecksTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
             assertThat(checks.failed()).singleElement().matches(FenceReply.FailedCheck::calledOff);
             assertThat(checks.tests().passed()).isEmpty();
+
+            checks.install(epoch(1, 2));
+            assertThat(checks.failed()).as("when it starts again").isEmpty();
         }
+    }
+
+    @Test
+    void aMemberThatAnUpdateGivesStorageFencingIsReportedUntilItIsUnfenced() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
+        agent(paths, "fence_san", SAYS_WHAT_IT_IS
+                + "cat > /dev/null; [ -e \"$0.key\" ] || { echo 'Status: OFF'; exit 2; }\n");
+        String text = """
+                <cluster name="test" config_version="1"><clusternodes>
+                  <clusternode name="node1" nodeid="1"/>
+                  <clusternode name="node2" nodeid="2"><fence><method name="1"><device name="good"/></method>%s
+                  </clusternode>
+                </clusternodes><fencedevices>
+                  <fencedevice name="good" agent="fence_good"/><fencedevice name="san" agent="fence_san"/>
+                </fencedevices></cluster>""";
+        var config = new AtomicReference<>(read(text.formatted("</fence>")));
+        var notes = new CopyOnWriteArrayList<String>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), config::get, 1, _ -> { }, notes::add)) {
+            checks.begin();
+            checks.install(epoch(Map.of("fence", 1L), 1, 2));
+            config.set(read(text.formatted("<method name='2'><device name='san'/></method></fence>"
+                    + "<unfence><device name='san' action='on'/></unfence>")));
+            checks.configured();
+            assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
+
+            assertThat(checks.tests().notUnfenced()).containsExactly(new MissingUnfence("node2", "san"));
+            assertThat(notes).noneMatch(line -> line.contains("correct the plug")).containsOnlyOnce("fence device san:"
+                    + " node2 runs, but is not unfenced, so shared storage may refuse its writes;"
+                    + " run fence_node -U on node2");
+
+            Files.createFile(paths.at("usr/share/quorate/fence/fence_san.key"));
+            await("less than the first retry").atMost(Duration.ofSeconds(30)).until(() -> checks.failed().isEmpty());
+            assertThat(checks.tests().notUnfenced()).isEmpty();
+        }
+    }
+
+    private static ClusterConfig read(String text) {
+        return ClusterConfig.read(text.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
     }
 
     @Test

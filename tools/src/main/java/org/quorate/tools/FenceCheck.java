@@ -7,7 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.cli.CommandLine;
@@ -80,15 +80,15 @@ public final class FenceCheck {
         if (cman.isEmpty()) {
             return fail(NO_CMAN, "cannot connect to cman; start it: cman_tool join");
         }
-        List<String> members;
+        Epoch epoch;
         try (var connection = cman.get()) {
             var why = line.has('f') ? Optional.<String>empty() : whyNotHere(connection);
             if (why.isPresent()) {
                 return fail(NOT_HERE, why.get());
             }
-            members = connection.status().present().names().stream().map(NodeName::name).toList();
+            epoch = connection.status().present();
         }
-        int status = report.check(hands.catalogue(), hands.configuration(), members);
+        int status = report.check(hands.catalogue(), hands.configuration(), epoch);
         report.tested().send(paths, "fence_check");
         if (!line.has('d')) {
             var log = paths.logFile("fence_check");

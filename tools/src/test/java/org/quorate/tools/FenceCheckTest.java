@@ -7,11 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
@@ -134,6 +140,25 @@ class FenceCheckTest {
             assertThat(run("-f")).as(out.text() + err.text()).isEqualTo(status);
         }
         assertThat(out.text()).contains(said);
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # the group of node2 | status | what is said
+            fence | 5 | node2 method 1: FAILED: node2 runs, but is not unfenced, so shared storage may refuse its \
+            writes; run fence_node -U on node2
+            ccs   | 0 | status from device x: off, until the node has unfenced itself
+            """)
+    void tellsAMemberThatIsNotUnfencedFromOneThatStarts(String group, int status, String said) throws Exception {
+        configure("<method name='1'><device name='x' port='2'/></method>");
+        Files.writeString(paths.clusterConf(), Files.readString(paths.clusterConf())
+                .replace("</method></fence>", "</method></fence><unfence><device name='x' port='2'/></unfence>"));
+        var node2 = new Member(new NodeId(2), new NodeName("node2"), 1, 1, 1, new TreeMap<>(Map.of(group, 1L)),
+                List.of(), 0);
+        try (var _ = new FakeCmand(paths, new Epoch(5, List.of(node2), true, 1, 1, List.of(), List.of(), List.of()))) {
+            assertThat(run("-f")).as(out.text() + err.text()).isEqualTo(status);
+        }
+        assertThat(out.text()).contains(said).doesNotContain("no method says");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -41,7 +41,8 @@ record FencingOutlook(Observation seen, List<String> unarmed) {
 
     /** A check says nothing about settings that a draft has changed. */
     private boolean isBroken(String node, FenceDevice device) {
-        return seen.findings().stream().filter(one -> one.is(ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG))
+        return seen.findings().stream()
+                .filter(one -> one.is(ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG, ProblemKind.NOT_UNFENCED))
                 .anyMatch(one -> one.names().equals(List.of(node, device.name())))
                 && methods(seen.origin().config(), node).anyMatch(method -> method.devices().contains(device));
     }

@@ -39,7 +39,8 @@ public record Observation(ServiceModel.Origin origin, Optional<CmanReply.Status>
     /** Whether a prediction can depend on a problem. */
     static boolean bearsOnPredictions(HealthProblem problem) {
         return !lacking(List.of(problem)).isEmpty()
-                || problem.is(ProblemKind.STATE_READ_ONLY, ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG);
+                || problem.is(ProblemKind.STATE_READ_ONLY, ProblemKind.FENCE_DEVICE_FAILS, ProblemKind.WRONG_PLUG,
+                        ProblemKind.NOT_UNFENCED);
     }
 
     /** The same with these results of the probes. */

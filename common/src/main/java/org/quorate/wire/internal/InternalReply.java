@@ -31,8 +31,8 @@ public sealed interface InternalReply {
     }
 
     /** When fenced has tested the devices, and which it cannot test, as in {@link MemberProbes}. */
-    record FenceTests(long testedMillis, Map<String, String> untestable, List<PassedTest> passed)
-            implements InternalReply {}
+    record FenceTests(long testedMillis, Map<String, String> untestable, List<PassedTest> passed,
+            List<MissingUnfence> notUnfenced) implements InternalReply {}
 
     /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
     record Untested(Map<String, String> why) implements InternalReply {}

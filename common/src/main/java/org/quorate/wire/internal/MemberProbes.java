@@ -14,10 +14,11 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param proofs            those that it has witnessed
  * @param passedTests       its latest tests of fence devices, if they have passed
  * @param essentials        the resources that name what a node lives on, by service
+ * @param notUnfenced       those of its failed checks of fence devices that unfencing would end
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
-        List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials) {
+        List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -29,12 +30,14 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         proofs = proofs == null ? List.of() : proofs;
         passedTests = passedTests == null ? List.of() : passedTests;
         essentials = essentials == null ? List.of() : essentials;
+        notUnfenced = notUnfenced == null ? List.of() : notUnfenced;
     }
 
     /** A member that has not told its proofs. */
     public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
             Map<String, String> untestable, List<String> platform) {
-        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of(), List.of());
+        this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of(), List.of(),
+                List.of());
     }
 
     /** A member of which no more is known, because it does not answer. */
@@ -50,6 +53,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
         return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
-                essentials);
+                essentials, notUnfenced);
     }
 }

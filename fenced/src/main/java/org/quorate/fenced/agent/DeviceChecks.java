@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -14,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeName;
@@ -30,6 +30,8 @@ import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
+import org.quorate.fencing.OffVerdict;
+import org.quorate.fencing.OffVerdict.Presence;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
@@ -39,6 +41,7 @@ import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DeviceAnswer;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.PassedTest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +60,8 @@ public final class DeviceChecks implements Closeable {
     private static final Duration APART = Duration.ofSeconds(2);
     /** A device that another node is logged in to is not broken. */
     private static final Duration ONCE_MORE_AFTER = Duration.ofSeconds(5);
+    /** Between two questions whether a member has been unfenced. Nobody tells the other nodes of that. */
+    private static final Duration UNFENCING_POLL = Duration.ofSeconds(5);
 
     private static final String GIVES_WAY = "the devices are needed to fence a node";
     private static final String NOT_IN_DOMAIN = "it is not in the fence domain";
@@ -71,8 +76,7 @@ public final class DeviceChecks implements Closeable {
     private final Map<String, String> said = new ConcurrentHashMap<>();
     /** How long fencing each node would take, for those whose first method answered at its last check. */
     private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
-    /** For each node, the devices that failed its latest check. */
-    private final Map<String, List<FenceReply.FailedCheck>> failed = new ConcurrentSkipListMap<>();
+    private final FailedChecks failed = new FailedChecks();
     /** For each other node, the answers of its latest check. */
     private final Map<String, List<Answer>> latest = new ConcurrentSkipListMap<>();
     /** The round that somebody waits for. It ends with the reason why it was not made, or with an empty text. */
@@ -85,7 +89,9 @@ public final class DeviceChecks implements Closeable {
     private volatile Moment routine = Moment.START;
     /** What the latest round found wrong in cluster.conf. */
     private volatile List<String> faults = List.of();
-    /** The members of the current epoch that their devices should call "on". */
+    /** The current epoch. */
+    private volatile Epoch epoch = Epoch.NONE;
+    /** The members of {@link #epoch} that all their devices should call "on". */
     private volatile List<NodeName> members = List.of();
     /** Whether a round had to give way, and waits for an epoch without victims. */
     private volatile boolean postponed;
@@ -145,8 +151,8 @@ public final class DeviceChecks implements Closeable {
             var answers = TestReport.about(node, all);
             boolean complete = answers.stream().map(Answer::device).toList().containsAll(TestReport.plugsOf(node));
             // "Off" is right for all hypervisors but one, so it can be judged only beside all other answers.
-            keepFailures(node.name(), answers.stream().filter(one -> complete || one.state() != State.OFF).toList(),
-                    complete, members.contains(new NodeName(node.name())));
+            failed.keep(node, answers.stream().filter(one -> complete || one.state() != State.OFF).toList(),
+                    complete, presenceOf(node.name()));
         }
         if (wasWell && !failed().isEmpty() && plan.isEmpty() && !needed) {
             demandFailed();
@@ -166,7 +172,8 @@ public final class DeviceChecks implements Closeable {
                 plan.testedMillis(node).ifPresent(atMs -> passed.add(new PassedTest(node, device, atMs)));
             }
         }));
-        return new InternalReply.FenceTests(plan.testedMillis(), untestable, passed);
+        return new InternalReply.FenceTests(plan.testedMillis(), untestable, passed, failed.notUnfenced().stream()
+                .map(one -> new MissingUnfence(one.check().node(), one.check().device())).distinct().toList());
     }
 
     private void demandFailed() {
@@ -188,7 +195,10 @@ public final class DeviceChecks implements Closeable {
     }
 
     /** Follows the members. A device can only be seen to say "on" of a member, so each node is checked as it joins. */
-    public void install(Epoch epoch) {
+    public void install(Epoch installed) {
+        epoch = installed;
+        // A node that starts again unfences itself.
+        failed.excuse(node -> presenceOf(node) != Presence.JOINED);
         var unfenced = epoch.members().stream().filter(this::isUnfenced).toList();
         var joined = unfenced.stream()
                 .filter(member -> member.id().number() != self && !members.contains(member.name())).toList();
@@ -200,6 +210,10 @@ public final class DeviceChecks implements Closeable {
         if (postponed && !plan.isEmpty() && epoch.victims().isEmpty() && running.get() != null) {
             beginSoon();
         }
+    }
+
+    private Presence presenceOf(String node) {
+        return Presence.of(epoch, node);
     }
 
     /** A node gets its storage back after it has joined the cluster, and before it joins the fence domain. */
@@ -223,7 +237,7 @@ public final class DeviceChecks implements Closeable {
             var retry = FIRST_RETRY;
             boolean again = later.equals(EVERY);
             while (true) {
-                Thread.sleep(pause);
+                rest(pause);
                 if (again) {
                     demandFailed();
                 }
@@ -243,10 +257,27 @@ public final class DeviceChecks implements Closeable {
         }
     }
 
+    /** Waits for the next round. That begins early when a device no longer says that a member is not unfenced. */
+    private void rest(Duration pause) throws InterruptedException {
+        var end = Clock.MONOTONIC.now().plus(pause);
+        while (Clock.MONOTONIC.now().plus(UNFENCING_POLL).isBefore(end)) {
+            Thread.sleep(UNFENCING_POLL);
+            for (var failure : failed.notUnfenced()) {
+                String node = failure.check().node();
+                if (!needed && new StatusCheck(catalogue, node).ask(failure.plug()).state() != State.OFF) {
+                    plan.demand(List.of(node));
+                    return;
+                }
+            }
+        }
+        var now = Clock.MONOTONIC.now();
+        Thread.sleep(now.isBefore(end) ? now.until(end) : Duration.ZERO);
+    }
+
     private void round() throws InterruptedException {
         var cluster = config.get();
         var names = cluster.nodeNames();
-        failed.keySet().retainAll(names);
+        failed.retain(names);
         latest.keySet().retainAll(names);
         cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
         for (var next = plan.next(); next.isPresent(); next = plan.next()) {
@@ -254,7 +285,7 @@ public final class DeviceChecks implements Closeable {
             plan.done(next.get(), System.currentTimeMillis());
         }
         for (var node : ReservationKey.complete(cluster)) {
-            if (node.id() == self && !failed.getOrDefault(node.name(), List.of()).isEmpty()) {
+            if (node.id() == self && failed().stream().anyMatch(check -> check.node().equals(node.name()))) {
                 checkOwn(node);
             }
         }
@@ -276,7 +307,7 @@ public final class DeviceChecks implements Closeable {
         for (var method : node.methods()) {
             all.addAll(ask(node, method));
         }
-        keepFailures(node.name(), all, true, true);
+        failed.keep(node, all, true, presenceOf(node.name()));
     }
 
     private void check(NodeConfig node) throws InterruptedException {
@@ -287,7 +318,7 @@ public final class DeviceChecks implements Closeable {
                     + " or you run fence_ack_manual {}", name, name);
         }
         // A node that joins meanwhile may have been off when its device was asked. It gets another check.
-        boolean memberBefore = members.contains(name);
+        var presenceBefore = presenceOf(node.name());
         var all = new ArrayList<Answer>();
         for (int level = 1; level <= node.methods().size(); level++) {
             var method = node.methods().get(level - 1);
@@ -301,32 +332,17 @@ public final class DeviceChecks implements Closeable {
             }
             all.addAll(answers);
         }
-        boolean member = memberBefore && members.contains(name);
-        if (member) {
-            sayCalledOff(name, all);
+        var presence = Collections.min(List.of(presenceBefore, presenceOf(node.name())));
+        if (presence != Presence.ABSENT) {
+            sayCalledOff(node, all, presence);
         }
-        keepFailures(node.name(), all, true, member);
+        failed.keep(node, all, true, presence);
         latest.put(node.name(), List.copyOf(all));
-    }
-
-    /** Unless the answers are those of all of the node's devices, the failures of the others stay. */
-    private synchronized void keepFailures(String node, List<Answer> answers, boolean complete, boolean member) {
-        var before = failed.getOrDefault(node, List.of());
-        boolean denied = member && StatusCheck.deniesRunning(answers);
-        long now = System.currentTimeMillis();
-        var others = before.stream().filter(old -> !complete
-                && answers.stream().noneMatch(answer -> answer.device().name().equals(old.device())));
-        failed.put(node, Stream.concat(others, answers.stream()
-                .filter(answer -> answer.state() == State.UNKNOWN || denied && answer.state() == State.OFF)
-                .map(answer -> new FenceReply.FailedCheck(node, answer.device().name(), answer.isKnown(), answer.why(),
-                        before.stream().filter(old -> old.device().equals(answer.device().name()))
-                                .mapToLong(FenceReply.FailedCheck::sinceMillis).min().orElse(now))))
-                .distinct().toList());
     }
 
     /** The devices that failed their latest check, by node. */
     public List<FenceReply.FailedCheck> failed() {
-        return failed.values().stream().flatMap(List::stream).toList();
+        return failed.all();
     }
 
     /** The mistakes in the fence settings, as of the latest round. */
@@ -337,11 +353,12 @@ public final class DeviceChecks implements Closeable {
     /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
     private List<Answer> ask(NodeConfig node, FenceMethod method) throws InterruptedException {
         var answers = new StatusCheck(catalogue, node.name()).ask(method);
-        boolean member = members.contains(new NodeName(node.name()));
+        var presence = presenceOf(node.name());
+        boolean suspect = answers.stream().map(one -> OffVerdict.of(one, answers, node, presence))
+                .anyMatch(verdict -> verdict.isFault() || verdict == OffVerdict.OUTVOTED);
         // On request the members take turns, and somebody waits.
         boolean mayBeBusy = awaited.get().isDone();
-        if (answers.stream().anyMatch(one -> mayBeBusy && one.state() == State.UNKNOWN
-                || member && one.state() == State.OFF)) {
+        if (suspect || mayBeBusy && answers.stream().anyMatch(one -> one.state() == State.UNKNOWN)) {
             Thread.sleep(ONCE_MORE_AFTER);
             return new StatusCheck(catalogue, node.name()).ask(method);
         }
@@ -356,20 +373,25 @@ public final class DeviceChecks implements Closeable {
         }
     }
 
-    private void sayCalledOff(NodeName member, List<Answer> answers) {
-        var off = answers.stream().filter(answer -> answer.state() == State.OFF).map(answer -> answer.device().name())
-                .distinct().collect(Collectors.joining(", "));
-        boolean denied = StatusCheck.deniesRunning(answers);
-        if (!isNews(member + " off", off + denied) || off.isEmpty()) {
-            return;
-        }
-        if (denied) {
-            error(member + " is a running member, but no fence method says that it is on, and fence device " + off
-                    + " says that it is off: fencing could report success and leave it running; correct the plug or"
-                    + " machine name, and run fence_check");
-        } else {
-            LOG.warn("fence device {} says that {} is off, but it is a running member; unless the device is a"
-                    + " hypervisor on which it does not run now, correct the plug or machine name", off, member);
+    private void sayCalledOff(NodeConfig node, List<Answer> answers, Presence presence) {
+        String member = node.name();
+        var off = answers.stream().collect(Collectors.groupingBy(one -> OffVerdict.of(one, answers, node, presence),
+                TreeMap::new, Collectors.mapping(one -> one.device().name(), Collectors.toCollection(TreeSet::new))));
+        for (var verdict : OffVerdict.values()) {
+            String devices = String.join(", ", off.getOrDefault(verdict, new TreeSet<>()));
+            if (!isNews(member + " " + verdict, devices) || devices.isEmpty()) {
+                continue;
+            }
+            switch (verdict) {
+                case WRONG_PLUG -> error(member + " is a running member, but no fence method says that it is on, and"
+                        + " fence device " + devices + " says that it is off: fencing could report success and leave"
+                        + " it running; correct the plug or machine name, and run fence_check");
+                case NOT_UNFENCED -> error("fence device " + devices + ": " + OffVerdict.notUnfenced(member));
+                case OUTVOTED -> LOG.warn("fence device {} says that {} is off, but it is a running member; unless the"
+                        + " device is a hypervisor on which it does not run now, correct the plug or machine name",
+                        devices, member);
+                case NONE, UNFENCING_DUE -> { }
+            }
         }
     }
 
@@ -409,7 +431,7 @@ public final class DeviceChecks implements Closeable {
     @Override
     public void close() {
         awaited.get().complete(NOT_IN_DOMAIN);
-        failed.clear();
+        failed.retain(List.of());
         latest.clear();
         plan.forget();
         faults = List.of();

@@ -2,13 +2,16 @@ package org.quorate.tools.fence;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
+import org.quorate.api.cman.Epoch;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
+import org.quorate.fencing.OffVerdict;
+import org.quorate.fencing.OffVerdict.Presence;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
@@ -67,15 +70,14 @@ public final class CheckReport {
     /**
      * Tries all devices, and returns the exit status of the command.
      *
-     * @param members the names of the nodes that are known to run
+     * @param epoch says which nodes are known to run
      */
-    public int check(AgentCatalogue catalogue, ClusterConfig config, Collection<String> members)
-            throws InterruptedException {
+    public int check(AgentCatalogue catalogue, ClusterConfig config, Epoch epoch) throws InterruptedException {
         for (var node : ReservationKey.complete(config)) {
             if (node.methods().isEmpty() && WatchdogConfig.of(config).isPresent()) {
                 say("Testing " + node.name() + ": no method is configured; it fences itself by its watchdog");
             } else {
-                check(catalogue, node, members.contains(node.name()));
+                check(catalogue, node, Presence.of(epoch, node.name()));
             }
         }
         for (var fault : FenceFindings.faults(config, catalogue::metadataIfInstalled)) {
@@ -86,7 +88,7 @@ public final class CheckReport {
         return failed.isEmpty() ? 0 : SOME_FAILED;
     }
 
-    private void check(AgentCatalogue catalogue, NodeConfig node, boolean member) throws InterruptedException {
+    private void check(AgentCatalogue catalogue, NodeConfig node, Presence presence) throws InterruptedException {
         say("Testing " + node.name() + " fencing");
         if (node.methods().isEmpty()) {
             say("Testing " + node.name() + ": no method is configured, so it cannot be fenced");
@@ -98,23 +100,27 @@ public final class CheckReport {
                 say("Testing " + node.name() + " method " + (byMethod.size() + 1) + " status");
             }
             byMethod.add(new StatusCheck(catalogue, node.name()).ask(method));
-            byMethod.getLast().forEach(answer -> tested.add(node.name(), answer));
         }
-        // With one method for each hypervisor, all but one are right to say "off".
-        boolean denied = member && StatusCheck.deniesRunning(byMethod.stream().flatMap(List::stream).toList());
+        var all = byMethod.stream().flatMap(List::stream).toList();
+        Function<Answer, OffVerdict> verdict = answer -> OffVerdict.of(answer, all, node, presence);
+        all.forEach(answer -> tested.add(node.name(), answer, verdict.apply(answer)));
         for (int index = 0; index < byMethod.size(); index++) {
-            judge(node.name() + " method " + (index + 1), byMethod.get(index), denied);
-            byMethod.get(index).forEach(answer -> sayState(answer, member));
+            judge(node.name(), index + 1, byMethod.get(index), byMethod.get(index).stream().map(verdict).toList());
+            byMethod.get(index).forEach(answer -> sayState(answer, verdict.apply(answer)));
         }
     }
 
-    private void judge(String method, List<Answer> answers, boolean denied) {
+    private void judge(String node, int level, List<Answer> answers, List<OffVerdict> verdicts) {
+        String method = node + " method " + level;
         var why = new ArrayList<String>();
         if (answers.isEmpty()) {
             why.add("the method has no device");
         }
         answers.stream().filter(answer -> !answer.isKnown()).map(Answer::why).forEach(why::add);
-        if (denied && answers.stream().anyMatch(answer -> answer.state() == State.OFF)) {
+        if (verdicts.contains(OffVerdict.NOT_UNFENCED)) {
+            why.add(OffVerdict.notUnfenced(node));
+        }
+        if (verdicts.contains(OffVerdict.WRONG_PLUG)) {
             why.add("it says that a running member is off, and no method says that it is on");
         }
         if (why.isEmpty()) {
@@ -132,10 +138,14 @@ public final class CheckReport {
         }
     }
 
-    private void sayState(Answer answer, boolean member) {
+    private void sayState(Answer answer, OffVerdict verdict) {
         say("  status from device " + answer.device().name() + ": " + switch (answer.state()) {
             case ON -> "on";
-            case OFF -> member ? "off, although the node is a running member" : "off";
+            case OFF -> switch (verdict) {
+                case NONE -> "off";
+                case UNFENCING_DUE -> "off, until the node has unfenced itself";
+                case NOT_UNFENCED, OUTVOTED, WRONG_PLUG -> "off, although the node is a running member";
+            };
             case UNKNOWN, UNASKED -> "unknown";
         });
     }

@@ -1,29 +1,37 @@
 package org.quorate.tools.admin.fence;
 
+import static org.quorate.fencing.OffVerdict.WRONG_PLUG;
+
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.api.cman.Epoch;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.OffVerdict;
+import org.quorate.fencing.OffVerdict.Presence;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.TestReport;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.fence.Cman;
 
 /**
  * The answer of a fence device to this node's question about one node.
  *
- * @param wrongPlug whether it calls a running member off, and no other device calls that on
+ * @param verdict the meaning of the answer, if that is "off"
  */
-record DeviceStatus(String node, StatusCheck.Answer answer, boolean wrongPlug) {
+record DeviceStatus(String node, StatusCheck.Answer answer, OffVerdict verdict) {
     /** Asks about the nodes in turn, since many devices allow one login only. It switches nothing. */
-    static List<DeviceStatus> ask(Paths paths, ClusterConfig config, Predicate<String> isMember,
-            BiPredicate<String, FenceDevice> wanted) throws InterruptedException {
+    static List<DeviceStatus> ask(Paths paths, ClusterConfig config, BiPredicate<String, FenceDevice> wanted)
+            throws IOException, InterruptedException {
+        var epoch = epoch(paths);
         var catalogue = AgentCatalogue.of(paths);
         var all = new ArrayList<DeviceStatus>();
         for (var node : ReservationKey.complete(config)) {
@@ -31,17 +39,29 @@ record DeviceStatus(String node, StatusCheck.Answer answer, boolean wrongPlug) {
             var plugs = TestReport.plugsOf(node).stream()
                     .collect(Collectors.partitioningBy(plug -> wanted.test(node.name(), plug)));
             var answers = check.ask(new FenceMethod("", plugs.get(true)));
-            // With one method for each hypervisor, all but one are right to say "off".
-            boolean denied = isMember.test(node.name()) && StatusCheck.deniesRunning(answers)
-                    && StatusCheck.together(check.ask(new FenceMethod("", plugs.get(false)))) != StatusCheck.State.ON;
+            var presence = Presence.of(epoch, node.name());
+            var known = new ArrayList<>(answers);
+            if (answers.stream().anyMatch(one -> OffVerdict.of(one, answers, node, presence) == WRONG_PLUG)) {
+                // One of the other devices may call the node on.
+                known.addAll(check.ask(new FenceMethod("", plugs.get(false))));
+            }
             answers.forEach(answer -> all.add(
-                    new DeviceStatus(node.name(), answer, denied && answer.state() == StatusCheck.State.OFF)));
+                    new DeviceStatus(node.name(), answer, OffVerdict.of(answer, known, node, presence))));
         }
         return all;
     }
 
+    private static Epoch epoch(Paths paths) throws IOException {
+        var cman = Cman.find(paths, ActiveConfig.PROGRAM);
+        try {
+            return cman.isPresent() ? cman.get().status().present() : Epoch.NONE;
+        } finally {
+            cman.ifPresent(Cman::close);
+        }
+    }
+
     boolean passed() {
-        return answer.isKnown() && !wrongPlug;
+        return answer.isKnown() && !verdict.isFault();
     }
 
     boolean failed() {
@@ -53,8 +73,13 @@ record DeviceStatus(String node, StatusCheck.Answer answer, boolean wrongPlug) {
     }
 
     String detail() {
-        return wrongPlug ? "it calls the node off, but the node runs" : !answer.isKnown() ? answer.why()
-                : answer.state() == StatusCheck.State.ON ? "the node is on" : "the node is off";
+        return switch (verdict) {
+            case WRONG_PLUG -> "it calls the node off, but the node runs";
+            case NOT_UNFENCED -> OffVerdict.notUnfenced(node);
+            case UNFENCING_DUE -> "the node is starting, and has not unfenced itself yet";
+            case NONE, OUTVOTED -> !answer.isKnown() ? answer.why()
+                    : answer.state() == StatusCheck.State.ON ? "the node is on" : "the node is off";
+        };
     }
 
     /** Its part in the preview of a change. */

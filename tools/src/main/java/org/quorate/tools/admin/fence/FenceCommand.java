@@ -102,7 +102,7 @@ public final class FenceCommand {
             var offline = status.nodes().stream().filter(one -> one.state().equals("offline"))
                     .map(ClusterStatus.Node::name).toList();
             return !change.changes() ? change : change.with(DeviceStatus.ask(paths,
-                            ClusterConfig.despiteErrors(draft.names().root()), status::has, (name, plug) ->
+                            ClusterConfig.despiteErrors(draft.names().root()), (name, plug) ->
                             plug.name().equals(device) && node.map(name::equals).orElse(!offline.contains(name)))
                     .stream().map(DeviceStatus::effect).reduce(change.effect(), Effect::and));
         });
@@ -117,13 +117,13 @@ public final class FenceCommand {
         if (only.isPresent() && !known.contains(only.get())) {
             throw WrongInput.unknown("fence device or node", only.get(), known, "'quorate fence list' lists them");
         }
-        var results = DeviceStatus.ask(active.paths(), active.config(), active.status()::has,
+        var results = DeviceStatus.ask(active.paths(), active.config(),
                 (node, plug) -> only.map(List.of(node, plug.name())::contains).orElse(true));
         if (results.isEmpty()) {
             throw new IOException("there is no fence method to test; 'quorate fence list' shows which there are");
         }
         var report = new TestReport();
-        results.forEach(one -> report.add(one.node(), one.answer()));
+        results.forEach(one -> report.add(one.node(), one.answer(), one.verdict()));
         report.send(active.paths(), ActiveConfig.PROGRAM);
         print(json ? JsonText.of(JsonText.object("tests", results.stream().map(one -> JsonText.object(
                         "device", one.answer().device().name(), "node", one.node(), "result", one.result(),
