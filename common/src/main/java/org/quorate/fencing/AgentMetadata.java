@@ -41,7 +41,7 @@ public record AgentMetadata(Map<String, String> defaults, List<List<String>> req
     }
 
     /** Whether anything is known. */
-    boolean isKnown() {
+    public boolean isKnown() {
         return !defaults.isEmpty();
     }
 
@@ -62,7 +62,7 @@ public record AgentMetadata(Map<String, String> defaults, List<List<String>> req
     }
 
     /** Whether a reboot can be taken apart into off and on. */
-    boolean canSwitch() {
+    public boolean canSwitch() {
         return actions.contains("off") && actions.contains("on");
     }
 }

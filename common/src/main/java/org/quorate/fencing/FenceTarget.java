@@ -19,7 +19,7 @@ import org.quorate.config.xml.Setting;
  * @param place   where it is
  * @param details other settings that may select it, such as a zone or a switch in a chain
  */
-record FenceTarget(Place place, Map<String, String> details) {
+public record FenceTarget(Place place, Map<String, String> details) {
     /** They select a node by its name, even if they have the address of a server. */
     private static final Set<String> BY_NAME = Set.of("fence_gnbd", "fence_kdump", "fence_virt", "fence_xvm");
     /** The default ports of ssh, telnet, HTTP, SNMP, HTTPS and IPMI: all lead to the same device. */
@@ -36,11 +36,17 @@ record FenceTarget(Place place, Map<String, String> details) {
      * @param device its address; the agent's name if it has none
      * @param plug   empty for a device with one machine
      */
-    record Place(String device, String plug) {
+    public record Place(String device, String plug) {
         @Override
         public String toString() {
             return plug.isEmpty() ? device : "\"" + plug + "\" of " + device;
         }
+    }
+
+    /** Whether a parameter may choose the machine, so that one node's value must never be used for another. */
+    public static boolean selectsBy(String parameter) {
+        String name = OldSpellings.current(parameter.replace('-', '_'));
+        return List.of("ip", "ipport", "plug", "target").contains(name) || !NOT_SELECTING.matcher(name).matches();
     }
 
     /** The targets of one node's use of a device: several if it lists several plugs. */

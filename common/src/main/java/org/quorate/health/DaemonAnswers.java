@@ -23,6 +23,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.PassedTest;
@@ -83,7 +84,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var causes = findings.causes();
         causes.replaceAll((_, cause) -> scrub.apply(cause));
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
-        var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known);
+        var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known, listeningDevices());
         var orders = new OrderProblems(facts.orders(),
                 all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
         var silences = silent.stream().map(one ->
@@ -148,6 +149,12 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         reports().stream().flatMap(report -> report.fencing().checks().stream())
                 .forEach(failed -> latest.remove(List.of(failed.node(), failed.device())));
         return List.copyOf(latest.values());
+    }
+
+    private List<String> listeningDevices() {
+        return config.stream().flatMap(file -> file.nodes().stream()).flatMap(node -> node.methods().stream())
+                .flatMap(method -> method.devices().stream()).filter(FenceDevice::onlyListens).map(FenceDevice::name)
+                .toList();
     }
 
     private boolean isNoDeviceTestable() {

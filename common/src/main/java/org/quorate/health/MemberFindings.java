@@ -13,9 +13,13 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.MissingUnfence;
 
-/** The problems that members report of themselves. A member may have several reports, each with a part. */
+/**
+ * The problems that members report of themselves. A member may have several reports, each with a part.
+ *
+ * @param listeningDevices the fence devices that only wait for a crash kernel, which no fencing could test either
+ */
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
-        List<ClusterStatus.Service> services) {
+        List<ClusterStatus.Service> services, List<String> listeningDevices) {
     Stream<HealthProblem> all() {
         return Stream.of(unchecked(), releases(), untestable(), platforms(), essentials(),
                 probes.stream().flatMap(this::obstacles),
@@ -87,8 +91,10 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
     }
 
     private Stream<HealthProblem> untestable() {
-        return probes.stream().flatMap(member -> member.untestable().entrySet().stream().map(device -> ProblemKind
-                .FENCE_DEVICE_UNTESTABLE.ofCluster(device.getKey()).because(device.getValue()).seenBy(member.node())));
+        return probes.stream().flatMap(member -> member.untestable().entrySet().stream()
+                .filter(device -> !listeningDevices.contains(device.getKey()))
+                .map(device -> ProblemKind.FENCE_DEVICE_UNTESTABLE.ofCluster(device.getKey())
+                        .because(device.getValue()).seenBy(member.node())));
     }
 
     private Stream<HealthProblem> platforms() {

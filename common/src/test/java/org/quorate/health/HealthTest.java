@@ -28,6 +28,8 @@ class HealthTest {
             well     | instances primary replica replica                    |
             well     | disk votes                                           |
             well     | one link, n2 fenced by pdu                           | single-fence-device single-link
+            well     | n2 fenced by kdump pdu bmc, untestable kdump         |
+            well     | n2 fenced by kdump pdu                               | single-fence-device
             busy     | web stopped, moving                                  | service-busy
             busy     | web starting                                         | service-busy
             busy     | n1 offline, n2 offline, n3 offline, joining          | starting

@@ -253,6 +253,7 @@ final class Scene {
                 <cluster name='shop' config_version='2'><clusternodes>%s</clusternodes>%s
                   <fencedevices><fencedevice name='pdu' agent='fence_apc'/><fencedevice name='bmc' agent='fence_ilo'/>
                     <fencedevice name='person' agent='fence_manual'/><fencedevice name='host' agent='fence_xvm'/>
+                    <fencedevice name='kdump' agent='fence_kdump'/>
                   </fencedevices>
                   <rm><failoverdomains><failoverdomain name='d' restricted='%d'>%s</failoverdomain></failoverdomains>
                     <service name='web' domain='d'/></rm>

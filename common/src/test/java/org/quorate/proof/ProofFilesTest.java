@@ -28,6 +28,14 @@ class ProofFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"fence_ipmilan, 1", "fence_kdump, 0", "/usr/sbin/fence_kdump, 0", "fence_manual, 0"})
+    void onlyAMethodThatCanFenceAHealthyNodeNeedsAProof(String agent, int proofs) {
+        var config = config(CONF.replace("fence_apc", agent));
+
+        assertThat(new Provable(config).fencingOf(config.nodes().getFirst())).hasSize(proofs);
+    }
+
+    @ParameterizedTest
     @CsvSource({"restart, relocate, method service", "/one, /two, method", "my web, other, method", "7, 8, service",
         "old, new, service", "fence_apc, fence_wti, service"})
     void aProofEndsWithItsDefinition(String from, String to, String kinds, @TempDir Path root) throws IOException {

@@ -49,6 +49,7 @@ class FenceCheckTest {
         told = root.resolve("told");
         agent("fence_x", "<action name=\"status\"/>");
         agent("fence_old", "");
+        agent("fence_kdump", "");
         Files.createDirectories(paths.configFolder());
     }
 
@@ -80,6 +81,7 @@ class FenceCheckTest {
                   <fencedevices>
                     <fencedevice name="x" agent="fence_x" passwd="secret"/>
                     <fencedevice name="old" agent="fence_old"/>
+                    <fencedevice name="kdump" agent="fence_kdump"/>
                     <fencedevice name="none" agent="fence_none"/>
                   </fencedevices>
                 </cluster>
@@ -107,6 +109,9 @@ class FenceCheckTest {
             node2 method 1: FAILED: fence_old: does not list the action status in its metadata
             <method name="1"><device name="none" port="2"/></method>                | 5 | \
             node2 method 1: FAILED: fence_none: not found
+            <method name="1"><device name="kdump" port="2"/></method>\
+            <method name="2"><device name="x" port="2"/></method>                   | 0 | node2 method 1: skipped
+            <method name="1"><device name="kdump" port="2"/></method>               | 5 | node2 method 1: FAILED
             <method name="1"/>                                                      | 5 | \
             node2 method 1: FAILED: the method has no device
             ''                                                                      | 5 | \

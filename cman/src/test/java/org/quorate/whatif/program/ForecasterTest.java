@@ -38,16 +38,18 @@ import org.quorate.whatif.model.ServiceModel;
 
 /** Quorum and fencing in predictions, by cmand's rules. */
 class ForecasterTest {
-    /** A digit for each node's votes. A node with a digit has the device pdu; with m, fence_manual; with -, none. */
+    /** A digit for each node's votes, and the device pdu; or m for fence_manual, k for fence_kdump, - for none. */
     private static ClusterConfig config(String nodes, String sections) throws IOException {
         var text = new StringBuilder("<cluster name='c' config_version='1'>" + sections + "<clusternodes>");
         for (int id = 1; id <= nodes.length(); id++) {
             char node = nodes.charAt(id - 1);
             text.append("<clusternode name='n%d' nodeid='%d' votes='%s'><fence>%s</fence></clusternode>".formatted(id,
                     id, Character.isDigit(node) ? node : '1', node == '-' ? "" : "<method name='1'><device name='"
-                            + (node == 'm' ? "hand" : "pdu") + "' port='" + id + node + "'/></method>"));
+                            + (node == 'm' ? "hand" : node == 'k' ? "dump" : "pdu")
+                            + "' port='" + id + node + "'/></method>"));
         }
         return ClusterConfig.read((text + "</clusternodes><fencedevices><fencedevice name='pdu' agent='fence_apc'/>"
+                + "<fencedevice name='dump' agent='fence_kdump'/>"
                 + "<fencedevice name='hand' agent='fence_manual'/></fencedevices></cluster>").getBytes(UTF_8))
                 .orRefuse("test");
     }
@@ -155,6 +157,7 @@ class ForecasterTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             # nodes | sections | finding           | fate    | reason      | problems
             111     | ""       |                   | MOVES   |             |
+            11k     | ""       |                   | MOVES   |             | no-fencing n3
             1-m     | ""       |                   | MOVES   |             | no-fencing n2; no-fencing n3
             ---     | <fence_daemon watchdog='/w'/> | | MOVES |            | no-fencing n2; no-fencing n3
             1-      | ""       |                   | STOPS   | NO_QUORUM   | no-fencing n2; no-spare-vote n1, n2

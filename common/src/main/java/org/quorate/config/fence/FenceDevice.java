@@ -58,6 +58,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
         return agentName().equals("fence_kdump");
     }
 
+    /** Whether a node has no access to its disks until {@code unfence} has registered its key with them. */
+    public boolean needsUnfencing() {
+        return List.of("fence_mpath", "fence_scsi").contains(agentName());
+    }
+
     /** This use without its action: equal for the two elements that switch one outlet off and on. */
     public FenceDevice plug() {
         return new FenceDevice(name, agent, own.stream()

@@ -16,9 +16,10 @@ public record FenceMethod(String name, List<FenceDevice> devices) {
         devices = List.copyOf(devices);
     }
 
-    /** Whether it can succeed without a person. */
+    /** Whether it can fence a node without a person, and whatever has happened to that node. */
     public boolean isAutomatic() {
-        return !devices.isEmpty() && devices.stream().noneMatch(device -> device.agentName().equals("fence_manual"));
+        return !devices.isEmpty() && devices.stream()
+                .noneMatch(device -> device.agentName().equals("fence_manual") || device.onlyListens());
     }
 
     /** Whether it has devices, and none of them {@linkplain FenceDevice#onlyListens switches anything}. */

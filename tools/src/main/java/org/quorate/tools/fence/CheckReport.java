@@ -8,6 +8,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.OffVerdict;
@@ -105,6 +106,12 @@ public final class CheckReport {
         Function<Answer, OffVerdict> verdict = answer -> OffVerdict.of(answer, all, node, presence);
         all.forEach(answer -> tested.add(node.name(), answer, verdict.apply(answer)));
         for (int index = 0; index < byMethod.size(); index++) {
+            if (node.methods().get(index).onlyListens() && node.methods().stream().anyMatch(FenceMethod::isAutomatic)
+                    && byMethod.get(index).stream().allMatch(answer -> answer.state() == State.UNASKED)) {
+                say("Testing " + node.name() + " method " + (index + 1)
+                        + ": skipped, because it only waits for a message from a crashed kernel");
+                continue;
+            }
             judge(node.name(), index + 1, byMethod.get(index), byMethod.get(index).stream().map(verdict).toList());
             byMethod.get(index).forEach(answer -> sayState(answer, verdict.apply(answer)));
         }

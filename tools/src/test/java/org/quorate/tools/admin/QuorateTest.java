@@ -40,7 +40,7 @@ class QuorateTest {
         setup shop a -a fence_x -o b:password=hunter2   | b is not a node
         setup shop a -a fence_x -o ip=1 -o ip=2         | ip is given twice
         setup shop a -a fence_x -o name=x               | not a parameter
-        setup shop a b -a fence_x -o ip=1               | cannot tell a from another node
+        setup s m.invalid n.invalid -a fence_x -o ip=1  | has the same target as device
         setup shop a -a fence_x -p /dev/null            | cannot read a password
         setup shop a -t 0                               | at least 1 second
         node standby a                                  | no command "standby"; did you mean 'quorate node drain'?

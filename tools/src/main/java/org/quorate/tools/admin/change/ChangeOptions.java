@@ -53,6 +53,11 @@ public final class ChangeOptions {
         return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
     }
 
+    /** Whether the user has given {@code --force}. */
+    public boolean isForced() {
+        return force;
+    }
+
     /** For the steps that run on other nodes. */
     public NodeSteps steps() throws WrongInput {
         var usual = Duration.ofSeconds(NodeSteps.USUAL_SECONDS);

@@ -68,6 +68,12 @@ record DeviceStatus(String node, StatusCheck.Answer answer, OffVerdict verdict) 
         return !passed() && answer.state() != StatusCheck.State.UNASKED;
     }
 
+    /** Whether all have passed, apart from the devices that only listen and so have nothing to test. */
+    static boolean allPassed(List<DeviceStatus> results) {
+        return results.stream().anyMatch(DeviceStatus::passed) && results.stream()
+                .allMatch(one -> one.passed() || one.answer.device().onlyListens() && !one.failed());
+    }
+
     String result() {
         return passed() ? "passed" : failed() ? "failed" : "untested";
     }

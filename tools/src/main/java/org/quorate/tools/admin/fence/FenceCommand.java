@@ -130,7 +130,7 @@ public final class FenceCommand {
                         "detail", one.detail())).toList()))
                 : table(List.of("Device", "Node", "Result", "Detail"), results.stream().map(one ->
                         List.of(one.answer().device().name(), one.node(), one.result(), one.detail())).toList()));
-        return results.stream().allMatch(DeviceStatus::passed) ? 0 : 1;
+        return DeviceStatus.allPassed(results) ? 0 : 1;
     }
 
     @Command(name = "confirm", description = "Say that a failed node is off, when its fencing fails. It needs --force.")

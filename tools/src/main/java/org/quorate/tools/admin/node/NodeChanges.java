@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.api.rgmanager.Touched;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.FenceNode;
@@ -34,7 +35,7 @@ public final class NodeChanges {
     /** Reads the state of the cluster. */
     public NodeChanges(Paths paths, NodeSteps steps) throws IOException {
         active = ActiveConfig.read(paths);
-        drafts = new NodeDrafts(active.draft());
+        drafts = new NodeDrafts(active.draft(), AgentCatalogue.of(paths)::metadataIfInstalled);
         status = active.quorateStatus();
         this.steps = steps;
         effects = new NodeEffects(paths, active.config(), steps);
@@ -50,7 +51,7 @@ public final class NodeChanges {
     }
 
     /** A node that cluster.conf has already gets the remaining steps. */
-    PlannedChange add(String node, Optional<String> altname, Map<String, String> fenceValues)
+    PlannedChange add(String node, Optional<String> altname, Map<String, String> fenceValues, boolean forced)
             throws IOException, InterruptedException {
         requireHostName(node);
         if (status.nodes().stream().anyMatch(one -> one.name().equals(node) && one.rgmanager())) {
@@ -61,7 +62,7 @@ public final class NodeChanges {
                 : drafts.add(node, altname, fenceValues), "quorate node add");
         var update = change.plan();
         var newcomer = newcomer(node, change, node);
-        newcomer.check();
+        newcomer.check(forced);
         var joining = effects.ofJoin(node, Plan.update(change.isActive() ? new byte[0] : change.next()));
         return update.then(PlannedChange.of(joining.noting(node + " gets the key, and starts now and at boot."), _ -> {
             steps.beginChanging();

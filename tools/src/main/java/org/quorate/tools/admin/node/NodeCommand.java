@@ -26,7 +26,8 @@ public final class NodeCommand {
             @Option(names = "--altname", paramLabel = "NAME", description = "Its name on the second link.")
             Optional<String> altname) throws IOException, InterruptedException {
         var values = Settings.parse(words == null ? List.of() : words);
-        return options.run(paths -> new NodeChanges(paths, options.steps()).add(node, altname, values));
+        return options.run(paths -> new NodeChanges(paths, options.steps())
+                .add(node, altname, values, options.isForced()));
     }
 
     @Command(name = "remove", description = "Stop a node, take its key away, and remove it from cluster.conf.")

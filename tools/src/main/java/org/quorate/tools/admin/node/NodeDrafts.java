@@ -3,14 +3,16 @@ package org.quorate.tools.admin.node;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.edit.NodeList;
+import org.quorate.fencing.AgentMetadata;
 import org.quorate.tools.admin.change.Draft;
 import org.quorate.tools.admin.change.WrongInput;
 
 /** The edits of {@link NodeList} with the checks of a command line, and the drain of a node. */
-record NodeDrafts(Draft file) {
+record NodeDrafts(Draft file, Function<String, Optional<AgentMetadata>> fenceAgents) {
     /** The node has one vote, the next id, and the fence methods of the others with its own values. */
     Draft add(String node, Optional<String> altname, Map<String, String> fenceValues) throws WrongInput {
         var names = file.names();
@@ -20,7 +22,7 @@ record NodeDrafts(Draft file) {
         } else if (names.nodeElements().anyMatch(other -> other.child("altname").isPresent())) {
             throw new WrongInput("the other nodes have a second link; give its name there with --altname");
         }
-        children.addAll(new FencePattern(names.nodeElements().toList()).sectionsFor(fenceValues));
+        children.addAll(new FencePattern(names, fenceAgents).sectionsFor(fenceValues));
         try {
             return new Draft(NodeList.add(file.bytes(), node,
                     bare -> new NewElement(bare.name(), bare.attributes(), children)));

@@ -82,6 +82,11 @@ public final class NodeSteps {
         return IntStream.range(0, nodes.size()).mapToObj(at -> Map.entry(nodes.get(at), results.get(at))).toList();
     }
 
+    /** The same steps with more time, for scripts whose parts have time limits of their own. */
+    public NodeSteps longerBy(Duration more) {
+        return new NodeSteps(limit.plus(more), out);
+    }
+
     /** A line for each node on which a script has failed. */
     public static List<String> failures(List<Map.Entry<String, NodeShell.Result>> all, UnaryOperator<String> remedy) {
         return all.stream().filter(result -> !result.getValue().success())

@@ -17,6 +17,7 @@ import org.quorate.config.network.AltName;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.fencing.FenceFindings;
 import org.quorate.tools.admin.remote.NodeShell;
 
 /**
@@ -109,6 +110,14 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         return bytes;
     }
 
+    /** The faults that {@code quorate check} would find in these fence settings, one line each. */
+    List<String> faults(FencePlan fencing) {
+        return FenceFindings.faults(ClusterConfig.read(configuration(fencing)).config().orElseThrow(),
+                        fencing::metadata).stream()
+                // The user has seen no file, so a line number would mean nothing.
+                .map(fault -> fault.what().replaceFirst(" in line \\d+", "")).toList();
+    }
+
     /** Whether an existing cluster.conf describes this cluster. */
     boolean matches(ClusterConfig existing) {
         return existing.name().equals(name) && existing.nodeNames().equals(Set.copyOf(nodes));
@@ -133,6 +142,9 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         if (!altNames.isEmpty()) {
             element = element.with(NewElement.of("altname").with("name", altNames.get(node)));
         }
-        return fencing.equals(FencePlan.NONE) ? element : element.with(fencing.fence(node));
+        for (var section : fencing.sections(node)) {
+            element = element.with(section);
+        }
+        return element;
     }
 }

@@ -31,7 +31,8 @@ record FenceDialog(Console terminal, AgentCatalogue agents) {
                 continue;
             }
             try {
-                return FencePlan.parse(agent, options(agent, nodes), nodes);
+                return FencePlan.parse(List.of(agent), options(agent, nodes), List.of(), nodes,
+                        agents::metadataIfInstalled);
             } catch (IllegalArgumentException wrong) {
                 terminal.printf("%s%n", wrong.getMessage());
             }

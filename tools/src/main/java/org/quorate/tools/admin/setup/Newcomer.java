@@ -12,8 +12,12 @@ import org.quorate.tools.admin.remote.NodeSteps;
 
 /** A machine that is to become a node of a running cluster. It gets the checks and steps of {@code quorate setup}. */
 public record Newcomer(String node, List<String> members, byte[] configuration, NodeSteps steps) {
-    /** Checks the machine, its names, its ports, its way to the arbiter and its fence devices. Changes nothing. */
-    public void check() throws IOException, InterruptedException {
+    /**
+     * Checks the machine, its names, its ports, its way to the arbiter and its fence devices. Changes nothing.
+     *
+     * @param forced whether a fence device that fails is only a warning
+     */
+    public void check(boolean forced) throws IOException, InterruptedException {
         var config = config();
         var preflight = inspect();
         steps.begin("Checking existing files");
@@ -29,10 +33,14 @@ public record Newcomer(String node, List<String> members, byte[] configuration, 
         if (arbiter.isPresent()) {
             ArbiterFacts.requireWay(List.of(node), arbiter.get(), steps);
         }
-        if (config.node(node).orElseThrow().methods().stream().anyMatch(FenceMethod::isAutomatic)
-                && config.node(node).orElseThrow().unfence().isEmpty()) {
+        if (config.node(node).orElseThrow().methods().stream().anyMatch(FenceMethod::isAutomatic)) {
             steps.begin("Checking the fence device");
-            steps.require(FenceProbe.problems(steps, members.getFirst(), node, configuration));
+            var problems = FenceProbe.problems(steps, members.getFirst(), node, configuration);
+            if (forced) {
+                problems.forEach(problem -> steps.say("  Warning: " + problem));
+            } else {
+                steps.require(problems);
+            }
         }
     }
 

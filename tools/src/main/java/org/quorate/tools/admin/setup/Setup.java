@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
@@ -132,7 +133,8 @@ final class Setup {
     private void summarize(ClusterConfig config) {
         out.println("\nCluster " + plan.name() + " is running on " + String.join(", ", plan.nodes()) + ".");
         out.println("Still to do:");
-        var unfenced = config.nodes().stream().filter(node -> node.methods().isEmpty()).map(NodeConfig::name).toList();
+        var unfenced = config.nodes().stream().filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
+                .map(NodeConfig::name).toList();
         if (unfenced.isEmpty()) {
             out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
                     + " node.");
@@ -143,9 +145,13 @@ final class Setup {
             out.println("  * Add a fence device for " + String.join(", ", unfenced)
                     + ". Until then, a failed node's services wait for fence_ack_manual.");
         }
+        if (config.nodes().stream().flatMap(node -> node.methods().stream()).anyMatch(FenceMethod::onlyListens)) {
+            out.println("  * Have kdump on each node send its message to the others, and open its port, by default UDP"
+                    + " 7410: see fence_kdump_send(8).");
+        }
         out.println("  * Make sure that the firewall is still open after a reboot.");
         if (config.root().children("rm").allMatch(rm -> rm.child("service").or(() -> rm.child("vm")).isEmpty())) {
-            out.println("  * Add a service: see /usr/share/doc/quorate/getting-started.md.");
+            out.println("  * Add a service: see 'quorate service add --help'.");
         }
     }
 

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.quorate.cli.PasswordFile;
 import org.quorate.config.network.ArbiterAddress;
+import org.quorate.fencing.AgentCatalogue;
+import org.quorate.system.Paths;
 import org.quorate.tools.admin.remote.NodeSteps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -99,7 +101,9 @@ public final class SetupCommand implements Callable<Integer> {
                         .append(new String(plan.configuration(fencing.orElse(FencePlan.NONE)), UTF_8)).flush();
                 return 0;
             }
-            plan.configuration(fencing.orElse(FencePlan.NONE).requireDistinctTargets());
+            plan.faults(fencing.orElse(FencePlan.NONE)).stream().findFirst().ifPresent(fault -> {
+                throw new IllegalArgumentException(fault + "; give a node's own value as -o [DEVICE/]NODE:KEY=VALUE");
+            });
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
@@ -124,7 +128,8 @@ public final class SetupCommand implements Callable<Integer> {
         if (agents.isEmpty() && !(options.isEmpty() && methods.isEmpty())) {
             throw new IllegalArgumentException("fence options need --fence-agent");
         }
-        return agents.isEmpty() ? Optional.empty() : Optional.of(FencePlan.parse(agents, options, methods, nodes));
+        return agents.isEmpty() ? Optional.empty() : Optional.of(FencePlan.parse(agents, options, methods, nodes,
+                AgentCatalogue.of(Paths.ofSystem())::metadataIfInstalled));
     }
 
     private static List<String> lines(Path file) {

@@ -140,10 +140,16 @@ final class WalkPlanner {
 
     private List<WalkStep> fencingOf(String node) throws WrongInput {
         var work = new ArrayList<WalkStep>();
+        var methods = active.node(node).methods();
+        for (int at = 0; at < methods.size(); at++) {
+            if (methods.get(at).devices().stream().anyMatch(FenceDevice::onlyListens)) {
+                notes.add("Method " + (at + 1) + " of " + node + " is left out, because it waits for a message that"
+                        + " only a crashed kernel sends.");
+            }
+        }
         for (var way : provable.fencingOf(active.node(node)).toList()) {
-            if (provable.method(way).stream().flatMap(method -> method.devices().stream()).anyMatch(device ->
-                    device.agentName().equals("fence_kdump")) || provable.method(way)
-                    .filter(method -> method.devices().stream().allMatch(FenceDevice::leavesRunning)).isPresent()) {
+            if (provable.method(way).filter(method -> method.devices().stream().allMatch(FenceDevice::leavesRunning))
+                    .isPresent()) {
                 notes.add("Method " + way.subject() + " of " + node + " is left out, because it resets no machine.");
             } else {
                 work.add(new WalkStep(request.mode() == WalkRequest.Mode.CRASH ? Kind.CRASH : Kind.FENCE, node,

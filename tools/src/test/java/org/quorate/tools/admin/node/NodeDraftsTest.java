@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.fencing.AgentMetadata;
 import org.quorate.tools.admin.change.Draft;
 import org.quorate.tools.admin.change.Settings;
 
@@ -28,7 +30,9 @@ class NodeDraftsTest {
                 + perNode.replace("#", Integer.toString(n)) + "</clusternode>").collect(Collectors.joining());
         return new NodeDrafts(new Draft(("<cluster name='c' config_version='1'>" + sections + "<clusternodes>" + all
                 + "</clusternodes><fencedevices><fencedevice name='a' agent='x'/><fencedevice name='b' agent='x'/>"
-                + "<fencedevice name='san' agent='x'/></fencedevices></cluster>").getBytes(UTF_8)));
+                + "<fencedevice name='san' agent='x'/></fencedevices></cluster>").getBytes(UTF_8)),
+                _ -> Optional.of(new AgentMetadata(Map.of("plug", "", "ipport", "", "delay", ""), List.of(), Set.of(),
+                        Optional.empty())));
     }
 
     private static ClusterConfig read(Draft draft) throws IOException {
@@ -78,6 +82,30 @@ class NodeDraftsTest {
     void thePlugOfAnotherNodeIsNeverCopied(int nodes, String words, String message) {
         assertThatThrownBy(() -> of(nodes, "", FENCE).add("new", Optional.empty(),
                 Settings.parse(List.of(words.split(" "))))).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # first node      | second node | words                | the new node       | because
+        timeout=30        |             | ''                   | timeout=30         | a time selects no machine
+        plug=1 lanplus=1  |             | plug=3               | plug=3 lanplus=1   | nor does a protocol
+        plug=1 delay=5    | plug=2      | plug=3               | plug=3             | the delay is one node's
+        port=1            | port=2      | plug=3               | port=3             | the file has an old spelling
+        port=1            | plug=2      | plug=3               | plug=3             | the file has both spellings
+        ip=x              | ip=y        | ip=z ipport=6230     | ip=z ipport=6230   | the agent knows the parameter
+        ''                | ''          | a:plug=vm3           | plug=vm3           | the others go by their names
+        """)
+    void aNewNodeNeedsOnlyWhatSelectsIt(String first, String second, String words, String expected, String because)
+            throws IOException {
+        var drafts = of(second == null ? 1 : 2, "", "<fence><method name='1'><device name='a' own#/></method></fence>");
+        String file = new String(drafts.file().bytes(), UTF_8).replace("own1", first)
+                .replace("own2", String.valueOf(second)).replaceAll("=(\\w+)", "='$1'");
+
+        var draft = new NodeDrafts(new Draft(file.getBytes(UTF_8)), drafts.fenceAgents()).add("new", Optional.empty(),
+                Settings.parse(words.isEmpty() ? List.of() : List.of(words.split(" "))));
+
+        assertThat(read(draft).node("new").orElseThrow().methods().getFirst().devices().getFirst().own())
+                .as(because).map(one -> one.name() + "=" + one.value()).containsExactly(expected.split(" "));
     }
 
     @Test

@@ -69,7 +69,8 @@ class PreflightTest {
     }
 
     private static FencePlan fencing(String password) {
-        return FencePlan.parse("fence_apc", List.of("password=" + password, "a:plug=1", "b:plug=2"), PLAN.nodes());
+        return FencePlan.parse(List.of("fence_apc"), List.of("password=" + password, "a:plug=1", "b:plug=2"),
+                List.of(), PLAN.nodes(), _ -> Optional.empty());
     }
 
     private static String file(ClusterPlan plan, FencePlan fencing) {
