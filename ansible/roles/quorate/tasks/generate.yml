@@ -8,6 +8,8 @@
       {{ ['quorate', 'setup', '--print', '--fence-option-file', '/dev/stdin']
          + lookup('ansible.builtin.template', 'print-options.j2').splitlines() | select | list + _quorate_setup }}
     stdin: "{{ _quorate_options }}\n"
+  environment:
+    QUORATE_VERBATIM_OPTIONS: "1"
   register: _quorate_printed
   no_log: true
   check_mode: false

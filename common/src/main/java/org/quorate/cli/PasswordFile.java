@@ -1,59 +1,41 @@
 package org.quorate.cli;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
-/** A file whose first line is a password, as editors save it: UTF-8, or UTF-16 with a byte order mark. */
+/** A file with a password, as people save it: its first line that is neither blank nor a comment. */
 public final class PasswordFile {
-    private static final int MOST_BYTES = 64 * 1024;
-
     private PasswordFile() {}
 
     /**
-     * Reads the password, without byte order mark and line end.
+     * Reads the password as a {@link SavedValue}; empty if all lines are blank.
      *
+     * @param warnings gets a line, without the password, wherever the file could be read in another way
      * @throws IOException with one line that names the file and the cause
      */
-    public static String read(Path file) throws IOException {
-        return lines(file).getFirst();
-    }
-
-    /**
-     * Reads all lines, of which there is at least one.
-     *
-     * @throws IOException with one line that names the file and the cause
-     */
-    public static List<String> lines(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-            if (bytes.length > MOST_BYTES) {
-                throw new IOException("the file is larger than " + MOST_BYTES / 1024 + " KiB");
-            }
-            return decode(bytes);
-        } catch (IOException failed) {
-            throw new IOException("cannot read a password from " + file + ": " + switch (failed) {
-                case NoSuchFileException _ -> "no such file";
-                case AccessDeniedException _ -> "permission denied";
-                case CharacterCodingException _ -> "it is not UTF-8; save it as UTF-8";
-                default -> failed.getMessage();
-            }, failed);
+    public static String read(Path file, Consumer<String> warnings) throws IOException {
+        List<String> lines = SavedText.lines(file, "a password");
+        var filled = IntStream.range(0, lines.size()).filter(at -> !SavedValue.trimmed(lines.get(at)).isEmpty())
+                .boxed().toList();
+        if (filled.isEmpty()) {
+            return "";
         }
-    }
-
-    private static List<String> decode(byte[] bytes) throws IOException {
-        String text = SavedText.charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.indexOf(0) >= 0) {
-            throw new CharacterCodingException();
+        // A password may begin with #, so only a # that stands alone begins a comment.
+        var candidates = filled.stream().filter(at -> !SavedValue.trimmed(lines.get(at)).matches("#+(\\s.*)?"))
+                .toList();
+        int chosen = (candidates.isEmpty() ? filled : candidates).getFirst();
+        String place = file + ":" + (chosen + 1) + ": ";
+        if (chosen != filled.getFirst() || candidates.size() > 1) {
+            warnings.accept(place + "this line is taken for the password, and the others are ignored");
         }
-        return Optional.of(text.substring(text.startsWith("\uFEFF") ? 1 : 0).lines().toList())
-                .filter(lines -> !lines.isEmpty())
-                .orElseThrow(() -> new IOException("the file is empty"));
+        if (lines.get(chosen).matches("(?i)\\s*passw(or)?d\\s*[=:].*")) {
+            warnings.accept(place + "the whole line is taken for the password; leave out the name before it");
+        }
+        var value = SavedValue.of(lines.get(chosen));
+        value.doubt().ifPresent(doubt -> warnings.accept(place + doubt.words()));
+        return value.text();
     }
 }

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PasswordFileTest {
-    private static final String PASSWORD = " 密码&x ";
+    private static final String PASSWORD = "密码 &#x";
+
+    private final List<String> warnings = new ArrayList<>();
 
     @TempDir
     private Path folder;
@@ -20,15 +24,47 @@ class PasswordFileTest {
     @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
     void readsTheSamePasswordHoweverItWasSaved(String charset, boolean mark) throws Exception {
         for (String end : new String[] {"", "\n", "\r\n", "\r\n\r\n"}) {
-            assertThat(PasswordFile.read(save((mark ? "\uFEFF" : "") + PASSWORD + end, charset))).isEqualTo(PASSWORD);
+            assertThat(PasswordFile.read(save((mark ? "\uFEFF" : "") + PASSWORD + end, charset), warnings::add))
+                    .isEqualTo(PASSWORD);
         }
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        # the file; ~ ends a line | the password   | the warning
+        ~~s3c~                    | s3c            |
+        `#s3c`                    | #s3c           |
+        `# s3c`                   | # s3c          |
+        s3c~# the board           | s3c            |
+        "s3c # x"                 | s3c # x        |
+        " s3c" # x                | ` s3c`         |
+        "s3c "                    | "s3c "         |
+        ""s3c""                   | ""s3c""        |
+        ~                         | ``             |
+        `s3c  `                   | s3c            | :1: the spaces around the value are ignored
+        `\u00a0s3c\u200b`         | s3c            | :1: the spaces
+        s3c\t# the board          | s3c            | :1: the text from ' #' on is ignored
+        s3c #1                    | s3c #1         | :1: the text from ' #' on is part of the value
+        's3c'                     | s3c            | :1: the quotes around the value are ignored
+        “s3c”                     | s3c            | :1: the quotes
+        "s3c                      | "s3c           | :1: the quote at the start is part of the value
+        "s3c" #x"                 | s3c            | :1: the text from ' #' on is ignored
+        `# the board~s3c`         | s3c            | :2: this line is taken for the password
+        `#s3c~the board`          | #s3c           | :1: this line is taken for the password
+        password=s3c              | password=s3c   | :1: the whole line is taken
+        """)
+    void warnsWhereTheFileCouldMeanSomethingElse(String text, String password, String warning) throws Exception {
+        assertThat(PasswordFile.read(save(text.replace('~', '\n'), "UTF-8"), warnings::add)).isEqualTo(password);
+        assertThat(warnings).hasSize(warning == null ? 0 : 1)
+                .allSatisfy(line -> assertThat(line).contains(warning).doesNotContain("s3c"));
     }
 
     @ParameterizedTest(name = "{1}: {2}")
     @CsvSource({"密码, GBK, it is not UTF-8", "secret, UTF-16LE, it is not UTF-8", "'', UTF-8, the file is empty"})
     void namesTheCause(String text, String charset, String cause) throws Exception {
         var file = save(text, charset);
-        assertThatThrownBy(() -> PasswordFile.read(file))
+        assertThatThrownBy(() -> PasswordFile.read(file, warnings::add))
                 .hasMessageStartingWith("cannot read a password from " + file + ": " + cause);
     }
 

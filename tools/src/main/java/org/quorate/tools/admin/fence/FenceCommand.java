@@ -84,7 +84,8 @@ public final class FenceCommand {
         var node = words.stream().findFirst().filter(word -> !Settings.isOne(word));
         var settings = Settings.parse(words.subList(node.isPresent() ? 1 : 0, words.size()));
         if (passwordFile.isPresent()) {
-            settings.put("password", PasswordFile.read(passwordFile.get()));
+            settings.put("password", PasswordFile.read(passwordFile.get(),
+                    line -> spec.commandLine().getErr().println("quorate fence set: warning: " + line)));
         }
         if (settings.isEmpty()) {
             throw new WrongInput("give KEY=VALUE, or --password-file");

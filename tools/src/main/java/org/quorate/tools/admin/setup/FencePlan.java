@@ -66,6 +66,11 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
         }
     }
 
+    /** Whether a text has the form of an option. */
+    static boolean isOption(String text) {
+        return OPTION.matcher(text).matches();
+    }
+
     /** A device without parameters, which tells what is known of its agent. */
     static FenceDevice kindOf(String agent) {
         return new FenceDevice("", agent, List.of(), List.of());

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.quorate.cli.PasswordFile;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.fencing.AgentCatalogue;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Spec;
 @Command(name = "setup", sortOptions = false, description = "Check the nodes, then configure and start a cluster.",
         footer = "%nNeeds ssh to the other machines, as root or with sudo. Safe to run again.")
 public final class SetupCommand implements Callable<Integer> {
+    /** Set by the Ansible role. It is no option, because the role also runs releases that would not know one. */
+    private static final String VERBATIM = "QUORATE_VERBATIM_OPTIONS";
+
     @Spec
     private CommandSpec spec;
 
@@ -37,7 +41,8 @@ public final class SetupCommand implements Callable<Integer> {
     private List<String> nodes;
 
     @Option(names = {"-a", "--fence-agent"}, paramLabel = "[DEVICE=]AGENT",
-            description = "Such as fence_ipmilan, or none. Default: ask, unless there is a watchdog.")
+            description = "Such as fence_ipmilan, or none. Repeat it for further devices, such as fence_kdump."
+                    + " Default: ask for the agent and its parameters, unless there is a watchdog.")
     private List<String> agents = new ArrayList<>();
 
     @Option(names = {"-o", "--fence-option"}, paramLabel = "[DEVICE/][NODE:]KEY=VALUE",
@@ -45,10 +50,11 @@ public final class SetupCommand implements Callable<Integer> {
     private List<String> options = new ArrayList<>();
 
     @Option(names = {"-p", "--fence-password-file"}, paramLabel = "FILE",
-            description = "Read the parameter password from this file's first line.")
+            description = "Read the parameter password from this file.")
     private Optional<Path> passwordFile = Optional.empty();
 
-    @Option(names = "--fence-option-file", paramLabel = "FILE", description = "Read one such parameter from each line.")
+    @Option(names = "--fence-option-file", paramLabel = "FILE",
+            description = "Read one such parameter from each line. '# ' begins a comment, except in quotes.")
     private Optional<Path> optionFile = Optional.empty();
 
     @Option(names = "--fence-method", paramLabel = "DEVICE[,DEVICE]",
@@ -116,27 +122,22 @@ public final class SetupCommand implements Callable<Integer> {
                 + "' is not HOST or HOST:PORT"));
     }
 
-    private Optional<FencePlan> fencing() throws IOException {
-        if (passwordFile.isPresent()) {
-            try {
-                options.add("password=" + PasswordFile.read(passwordFile.get()));
-            } catch (IOException unreadable) {
-                throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
+    private Optional<FencePlan> fencing() {
+        Consumer<String> warnings = line -> spec.commandLine().getErr().println("quorate setup: warning: " + line);
+        try {
+            if (passwordFile.isPresent()) {
+                options.add("password=" + PasswordFile.read(passwordFile.get(), warnings));
             }
+            if (optionFile.isPresent()) {
+                options.addAll(OptionFile.read(optionFile.get(), System.getenv(VERBATIM) != null, warnings));
+            }
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
         }
-        optionFile.map(SetupCommand::lines).ifPresent(options::addAll);
         if (agents.isEmpty() && !(options.isEmpty() && methods.isEmpty())) {
             throw new IllegalArgumentException("fence options need --fence-agent");
         }
         return agents.isEmpty() ? Optional.empty() : Optional.of(FencePlan.parse(agents, options, methods, nodes,
                 AgentCatalogue.of(Paths.ofSystem())::metadataIfInstalled));
-    }
-
-    private static List<String> lines(Path file) {
-        try {
-            return PasswordFile.lines(file).stream().filter(line -> !line.isBlank()).map(String::stripLeading).toList();
-        } catch (IOException unreadable) {
-            throw new IllegalArgumentException(unreadable.getMessage(), unreadable);
-        }
     }
 }
