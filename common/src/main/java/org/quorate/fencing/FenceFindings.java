@@ -103,7 +103,8 @@ public final class FenceFindings {
         others.add(reach);
     }
 
-    private static List<String> missing(FenceDevice device, AgentMetadata agent) {
+    /** The parameters that the agent needs and a device lacks, also where the metadata is wrong about them. */
+    public static List<String> missing(FenceDevice device, AgentMetadata agent) {
         var given = new HashSet<>(FenceTarget.settings(device).keySet());
         given.addAll(List.of("action", "nodename"));
         if (PLUG_IS_OPTIONAL.contains(device.agentName()) || given.contains("uuid")) {

@@ -13,6 +13,8 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.network.ArbiterAddress;
+import org.quorate.fencing.AgentCatalogue;
+import org.quorate.system.Paths;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
@@ -59,8 +61,7 @@ final class Setup {
         steps.begin("Checking the firewall");
         steps.require(FirewallCheck.problems(preflight,
                 parse(existing.orElseGet(() -> plan.configuration(FencePlan.NONE))), steps));
-        byte[] configuration = existing.isPresent() ? existing.get()
-                : newConfiguration(fencing.isPresent() ? fencing.get() : defaultFencing());
+        byte[] configuration = existing.isPresent() ? existing.get() : plan.configuration(checked(fencing));
 
         if (!dryRun) {
             steps.beginChanging();
@@ -110,24 +111,29 @@ final class Setup {
         }
     }
 
-    private FencePlan defaultFencing() throws IOException {
-        return plan.watchdog() ? FencePlan.NONE : FenceDialog.ask(plan.nodes());
+    private FencePlan checked(Optional<FencePlan> given) throws IOException {
+        if (given.isEmpty() && !plan.watchdog()) {
+            return new FenceDialog(Terminal.ofProcess(), AgentCatalogue.of(Paths.ofSystem()), plan)
+                    .ask(this::fenceProblems);
+        }
+        var fencing = given.orElse(FencePlan.NONE);
+        if (!fencing.equals(FencePlan.NONE)) {
+            steps.require(fenceProblems(fencing));
+        }
+        return fencing;
     }
 
-    private byte[] newConfiguration(FencePlan fencing) throws IOException {
+    private List<String> fenceProblems(FencePlan fencing) {
+        steps.begin("Checking the fence device");
         byte[] configuration = plan.configuration(fencing);
-        if (!fencing.equals(FencePlan.NONE)) {
-            steps.begin("Checking the fence device");
-            var problems = new ArrayList<String>();
-            // One after the other: many power switches allow only one login.
-            for (int i = 0; i < plan.nodes().size(); i++) {
-                String target = plan.nodes().get(i);
-                String asker = plan.nodes().get((i + 1) % plan.nodes().size());
-                problems.addAll(FenceProbe.problems(steps, asker, target, configuration));
-            }
-            steps.require(problems);
+        var problems = new ArrayList<String>();
+        // One after the other: many power switches allow only one login.
+        for (int i = 0; i < plan.nodes().size(); i++) {
+            String target = plan.nodes().get(i);
+            String asker = plan.nodes().get((i + 1) % plan.nodes().size());
+            problems.addAll(FenceProbe.problems(steps, asker, target, configuration));
         }
-        return configuration;
+        return problems;
     }
 
     private void summarize(ClusterConfig config) {
