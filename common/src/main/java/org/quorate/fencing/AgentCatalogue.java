@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.cause.DeviceRemedy;
+import org.quorate.cause.FailureCause;
 import org.quorate.system.Paths;
 import org.quorate.system.Shortage;
 
@@ -27,6 +29,8 @@ public final class AgentCatalogue {
     private final List<Path> folders;
     private final Duration patience;
     private final Map<Known, AgentMetadata> known = new ConcurrentHashMap<>();
+    /** How the latest question ended, for each agent that has answered it without metadata. */
+    private final Map<Path, String> failures = new ConcurrentHashMap<>();
 
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
@@ -109,7 +113,7 @@ public final class AgentCatalogue {
     /**
      * The program's metadata, or {@link AgentMetadata#NONE} if it has none.
      *
-     * @throws IOException if it cannot be started or does not answer in time
+     * @throws IOException if it cannot be started, lacks a Python module, or does not answer in time
      */
     AgentMetadata read(Path agent) throws IOException, InterruptedException {
         var version = new Known(agent, Files.getLastModifiedTime(agent));
@@ -122,6 +126,11 @@ public final class AgentCatalogue {
         return metadata;
     }
 
+    /** How the program ended when {@link #read} found no metadata, with its errors. */
+    String whyNoMetadata(Path agent) {
+        return "prints no metadata: " + failures.getOrDefault(agent, "it was not asked");
+    }
+
     /** Whether a log line is new, so that it is logged once. */
     boolean isNews(String line) {
         return told.add(line);
@@ -130,6 +139,11 @@ public final class AgentCatalogue {
     private AgentMetadata ask(Path agent) throws IOException, InterruptedException {
         var end = FenceAgentProcess.start(agent, List.of("-o", "metadata"), "").await(patience);
         var said = metadataIn(end);
+        if (end.status() > 0 && DeviceRemedy.lacksModule(
+                FailureCause.of(new String(end.output(), StandardCharsets.UTF_8)))) {
+            // Not remembered: installing the module does not change the agent's file.
+            throw new IOException(end.why());
+        }
         // One that hangs will hang again, and somebody may be waiting for a node to be fenced.
         if (said.isEmpty() && end.status() >= 0) {
             end = FenceAgentProcess.start(agent, List.of(), "action=metadata\n").await(patience);
@@ -137,6 +151,9 @@ public final class AgentCatalogue {
         }
         if (end.status() < 0) {
             throw new IOException("did not print its metadata within " + patience.toSeconds() + " s");
+        }
+        if (said.isEmpty()) {
+            failures.put(agent, end.why());
         }
         return said.orElse(AgentMetadata.NONE);
     }

@@ -1,14 +1,16 @@
 package org.quorate.fencing;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.quorate.cause.DeviceRemedy;
+import org.quorate.cause.FailureCause;
+import org.quorate.cause.OutputTail;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Shortage;
 
@@ -24,7 +26,9 @@ public final class FenceAgentProcess {
     private static final int OFF = 2;
 
     private final ChildProcess child;
-    private final Tail output = new Tail();
+    private final String name;
+    private final String input;
+    private final OutputTail output = new OutputTail(KEPT_BYTES);
     private volatile boolean stopped;
 
     /**
@@ -32,7 +36,7 @@ public final class FenceAgentProcess {
      *
      * @param status its exit status; -1 when it was killed
      * @param output the last of what it wrote, on both of its outputs
-     * @param why    one line about a failure
+     * @param why    one line about a failure: how it ended, the cause in its own words, and the remedy if one is known
      */
     public record End(int status, byte[] output, String why) {
         /** Whether it did what it was told. */
@@ -61,8 +65,10 @@ public final class FenceAgentProcess {
         }
     }
 
-    private FenceAgentProcess(ChildProcess child) {
+    private FenceAgentProcess(ChildProcess child, String name, String input) {
         this.child = child;
+        this.name = name;
+        this.input = input;
         child.copyOutputTo(output);
     }
 
@@ -89,24 +95,42 @@ public final class FenceAgentProcess {
             child.kill();
             throw new Shortage(refused);
         }
-        return new FenceAgentProcess(child);
+        return new FenceAgentProcess(child, String.valueOf(agent.getFileName()), input);
+    }
+
+    /** Like {@link #await(Duration, UnaryOperator)}, for an agent that was told no secret. */
+    public End await(Duration limit) throws InterruptedException {
+        return await(limit, UnaryOperator.identity());
     }
 
     /**
      * Waits for its end; kills it when it takes longer than the limit. An agent that hangs in the kernel must not keep
      * the next method from being tried: it can complete one system call at most, and its result is never counted.
+     *
+     * @param withoutSecrets hides the secrets of its input in a line, so that {@link End#why} has none
      */
-    public End await(Duration limit) throws InterruptedException {
+    public End await(Duration limit, UnaryOperator<String> withoutSecrets) throws InterruptedException {
         var status = child.await(limit);
         if (stopped) {
             return new End(-1, output.bytes(), "stopped");
         }
         if (status.isEmpty()) {
+            var cause = FailureCause.of(output.text(true), withoutSecrets);
             return new End(-1, output.bytes(), "timed out after " + limit.toSeconds() + " s, killed"
-                    + (child.survivors().isEmpty() ? "" : ", but it hangs in the kernel"));
+                    + (child.survivors().isEmpty() ? "" : ", but it hangs in the kernel")
+                    + (cause.isEmpty() ? "" : "; it had said: " + remedy().explain(cause)));
         }
-        var said = output.lastLine().map(line -> ": " + line).orElse("");
-        return new End(status.getAsInt(), output.bytes(), "exit status " + status.getAsInt() + said);
+        var end = new End(status.getAsInt(), output.bytes(), "exit status " + status.getAsInt());
+        // A failover waits for these two answers, and they need no explanation.
+        String said = end.success() ? "" : end.isStatusOff() ? "Status: OFF"
+                : remedy().explain(FailureCause.of(output.text(false), withoutSecrets));
+        return said.isEmpty() ? end : new End(end.status(), end.output(), end.why() + ": " + said);
+    }
+
+    private DeviceRemedy remedy() {
+        // A switch that is turned off counts as not given.
+        return new DeviceRemedy(name, input.lines().filter(line -> !line.matches("(?i)[^=]*=(0|no|off|false|)"))
+                .map(line -> line.split("=", 2)[0]).collect(Collectors.toSet()));
     }
 
     /** Keeps it from doing more, or lets it go on. */
@@ -119,37 +143,6 @@ public final class FenceAgentProcess {
         stopped = true;
         if (child.process().isAlive()) {
             child.kill();
-        }
-    }
-
-    /** The last bytes of much. */
-    private static final class Tail extends OutputStream {
-        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-
-        @Override
-        public void write(int one) {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
-
-        @Override
-        public synchronized void write(byte[] bytes, int offset, int length) {
-            if (kept.size() + length > 2 * KEPT_BYTES) {
-                var all = kept.toByteArray();
-                kept.reset();
-                kept.write(all, all.length - KEPT_BYTES, KEPT_BYTES);
-            }
-            kept.write(bytes, offset, length);
-        }
-
-        synchronized byte[] bytes() {
-            return kept.toByteArray();
-        }
-
-        Optional<String> lastLine() {
-            var text = new String(bytes(), StandardCharsets.UTF_8);
-            return text.lines().map(String::strip).filter(line -> !line.isEmpty()).reduce((_, last) -> last)
-                    .map(line -> line.replaceAll("\\p{Cntrl}", "?"))
-                    .map(line -> line.length() > 200 ? line.substring(0, 200) + "..." : line);
         }
     }
 }
