@@ -115,6 +115,11 @@ public final class FailureCause {
                 .map(line -> OutputLine.shortened(line.shown(), room)).collect(Collectors.joining(BETWEEN));
     }
 
+    /** The {@link #text}, or another one if it is empty. */
+    public String textOr(String otherwise) {
+        return isEmpty() ? otherwise : text();
+    }
+
     /** Of many errors, the first are the cause and the last is the result. Of other lines, the last are nearest. */
     private static List<Line> best(List<Line> alike, int most) {
         if (alike.size() <= most) {

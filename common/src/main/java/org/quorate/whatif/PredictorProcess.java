@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.cause.FailureCause;
 import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
@@ -138,7 +139,7 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
                         + limit.toSeconds() + " s; try it on a node with less load"));
                 if (status != 0) {
                     throw new IOException(status == REFUSED ? out.text(UTF_8).strip() : "the prediction failed: "
-                            + errors.text(UTF_8).lines().findFirst().orElse("exit status " + status));
+                            + FailureCause.of(errors.text(UTF_8)).textOr("exit status " + status));
                 }
                 return wording.all(type, decode(out.text(UTF_8), type));
             } catch (InterruptedException interrupted) {

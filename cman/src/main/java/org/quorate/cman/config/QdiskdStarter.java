@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.quorate.cause.FailureCause;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.system.ChildProcess;
@@ -86,7 +87,7 @@ public final class QdiskdStarter {
             child.copyOutputTo(output);
             if (child.await(START_LIMIT).orElse(1) != 0) {
                 LOG.warn("cannot start qdiskd ({}); fix the cause, then run {} start",
-                        output.toString(UTF_8).strip().replaceAll("\\s+", " "), script);
+                        FailureCause.of(output.toString(UTF_8)).textOr("its script has failed"), script);
             }
         } catch (IOException failed) {
             LOG.warn("cannot start qdiskd ({}); run {} start", failed.getMessage(), script);

@@ -3,6 +3,8 @@ package org.quorate.agents.ready;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentSecrets;
+import org.quorate.cause.FailureCause;
 
 /**
  * The result of a {@link Question}.
@@ -22,7 +24,6 @@ record Answer(List<String> lines, String untested) {
     private static final int UNIMPLEMENTED = 3;
     private static final int NOT_INSTALLED = 5;
     private static final int NOT_CONFIGURED = 6;
-    private static final String REASON = "ocf-exit-reason:";
 
     static Answer none(String why) {
         return new Answer(List.of(), why);
@@ -38,7 +39,7 @@ record Answer(List<String> lines, String untested) {
         }
         var failed = none("its agent exits with " + status);
         if (question.form() != Question.Form.READY) {
-            return status > NOT_CONFIGURED ? failed : ofValidation(question, status, lines);
+            return status > NOT_CONFIGURED ? failed : ofValidation(question, status, output);
         }
         if (status == INVALID_ARGUMENTS || status == NOT_CONFIGURED) {
             return new Answer(List.of("lacks valid attributes for " + question.agent()), "");
@@ -48,14 +49,13 @@ record Answer(List<String> lines, String untested) {
     }
 
     /** The agent's own words stand behind its path, which is where {@code Withheld} cuts a lack for other users. */
-    private static Answer ofValidation(Question question, int status, Stream<String> lines) {
+    private static Answer ofValidation(Question question, int status, String output) {
         if (question.form() == Question.Form.VALIDATE_INSTALLATION && status != NOT_INSTALLED) {
             return READY;
         }
-        String reason = lines.filter(line -> line.startsWith(REASON)).findFirst()
-                .map(line -> ": " + line.substring(REASON.length())).orElse("");
+        String reason = FailureCause.of(output, AgentSecrets.hiding(question.environment())).text();
         return new Answer(List.of("lacks setup that satisfies " + question.agent() + " (validate-all exits with "
-                + status + reason + ")"), "");
+                + status + (reason.isEmpty() ? "" : ": " + reason) + ")"), "");
     }
 
     /** The findings of one kind, without that word. */

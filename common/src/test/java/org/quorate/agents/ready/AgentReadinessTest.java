@@ -85,6 +85,7 @@ class AgentReadinessTest {
             ~~              | <fs do='exit 5'/>                                     | the fs of service:s is not .*5
             ~~              | <fs do='echo lacks x; exit 1'/>                       | the fs of service:s is not .*1
             ~~              | <T do='exit 6'/>                                      | setup that satisfies .*6.
+            ~~              | <T do='echo ERROR: no nic; echo Usage: T; exit 6'/>   | setup that .*6: no nic.
             ~~              | <ip/><T do='exit 5'/>                                 | setup that satisfies .*5.
             ~~              | <ip/><T do='exit 6'/>                                 | ~~
             ~~              | <T do='exit 5'/><fs/>                                 | ~~

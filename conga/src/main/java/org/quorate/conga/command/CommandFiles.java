@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import org.quorate.cause.FailureCause;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.security.FileTail;
@@ -39,9 +40,10 @@ public record CommandFiles(Path stem) {
         return builder;
     }
 
-    /** The end of the output. */
+    /** The end of the output, without colours. */
     public String output() throws IOException {
-        return String.join("\n", FileTail.lines(file("out"), SHOWN_BYTES));
+        return String.join("\n",
+                FileTail.lines(file("out"), SHOWN_BYTES).stream().map(FailureCause::withoutColours).toList());
     }
 
     /** The report without the secrets of the input, which need not be those of the node's cluster.conf. */

@@ -94,18 +94,17 @@ public final class AgentRuns implements AutoCloseable {
 
     private AgentEnded resultOf(ServiceName service, RunAgent run) {
         String what = service.text() + ": " + run.type() + ":" + run.name() + " " + run.operation();
-        var tail = new OutputTail();
         var identity = new AtomicReference<>(Identity.UNKNOWN);
-        Consumer<String> log = line -> {
+        var said = new AgentOutput(run, line -> {
             LOG.atLevel(run.isProbe() ? Level.DEBUG : Level.INFO).log("{}: {}", what, line);
-            Identity.ofLine(line).filter(_ -> run.isProbe()).ifPresentOrElse(identity::set, () -> tail.add(line));
-        };
+            Identity.ofLine(line).filter(_ -> run.isProbe()).ifPresent(identity::set);
+        });
         var cause = Cause.EXITED;
         int code = ResourceAgentProcess.FAILED;
         try {
-            OptionalInt exit = guard.map(one -> one.answer(run, log)).orElse(OptionalInt.empty());
+            OptionalInt exit = guard.map(one -> one.answer(run, said::note)).orElse(OptionalInt.empty());
             if (exit.isEmpty()) {
-                exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, log));
+                exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, said));
             }
             if (exit.isPresent()) {
                 code = EssentialsGuard.translated(run, exit.getAsInt());
@@ -120,7 +119,7 @@ public final class AgentRuns implements AutoCloseable {
             if (failed instanceof ChildProcess.Unobserved) {
                 killUnobserved(run);
             }
-            tail.add("it cannot be run: " + failed.getMessage());
+            said.remember("it cannot be run: " + failed.getMessage());
             cause = Shortage.explains(failed) ? Cause.TIMED_OUT : cause;
             LOG.error("{}: cannot be run: {}", what, failed.getMessage());
             code = ResourceAgentProcess.CANNOT_RUN;
@@ -128,12 +127,12 @@ public final class AgentRuns implements AutoCloseable {
             LOG.info("{} is cancelled: killed", what);
             cause = Cause.CANCELLED;
         }
-        return new AgentEnded(service, run.node(), code, tail.text(), cause, identity.get());
+        return new AgentEnded(service, run.node(), code, said.cause(cause != Cause.EXITED), cause, identity.get());
     }
 
     /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */
-    private OptionalInt runUnlessStarved(RunAgent run, Consumer<String> log) throws IOException, InterruptedException {
-        var exit = runDespiteSurvivors(run, log);
+    private OptionalInt runUnlessStarved(RunAgent run, AgentOutput said) throws IOException, InterruptedException {
+        var exit = runDespiteSurvivors(run, said);
         boolean repeatable = run.operation().equals("stop") || ActionRule.hasDepths(run.operation());
         if (repeatable && exit.orElse(0) != 0 && exit.getAsInt() != AgentExit.PROMOTED) {
             Shortage.requireSpareProcesses();
@@ -151,34 +150,34 @@ public final class AgentRuns implements AutoCloseable {
     }
 
     /** The exit code, as far as it can be believed; empty if the limit passed. */
-    private OptionalInt runDespiteSurvivors(RunAgent run, Consumer<String> log)
+    private OptionalInt runDespiteSurvivors(RunAgent run, AgentOutput said)
             throws IOException, InterruptedException {
         var limit = TimeLimit.of(run.timeout());
-        if (!survivors.awaitRoomFor(run, limit, log)) {
+        if (!survivors.awaitRoomFor(run, limit, said::note)) {
             return OptionalInt.empty();
         }
         boolean unsettled = survivors.mayChange(run);
-        OptionalInt exit = runOnce(run, limit, log);
+        OptionalInt exit = runOnce(run, limit, said);
         if (!unsettled || exit.isEmpty()) {
             return exit;
         }
         if (run.operation().equals("stop")) {
             // The first stop may be what frees them. Only one that begins after their end proves anything.
-            return survivors.awaitSettled(run, limit, log) ? runOnce(run, limit, log) : OptionalInt.empty();
+            return survivors.awaitSettled(run, limit, said::note) ? runOnce(run, limit, said) : OptionalInt.empty();
         }
         // Other codes, such as "not running", would be taken as proof that nothing of the resource is here.
         return exit.getAsInt() == 0 ? exit : OptionalInt.of(ResourceAgentProcess.FAILED);
     }
 
-    private OptionalInt runOnce(RunAgent run, TimeLimit limit, Consumer<String> log)
+    private OptionalInt runOnce(RunAgent run, TimeLimit limit, AgentOutput said)
             throws IOException, InterruptedException {
         if (!leavesChildren(run)) {
             var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
-            process.logOutput(log);
+            process.copyOutputTo(said.sink());
             return await(run, process, limit);
         }
         var exit = await(run, ResourceAgentProcess.start(folder, run, output.emptied(run)), limit);
-        output.firstLines(run).forEach(log);
+        output.copy(run, said.sink());
         return exit;
     }
 

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import org.quorate.cause.FailureCause;
 import org.quorate.system.LogLimit;
 
 /**
@@ -57,7 +58,7 @@ public final class OutputExcerpt extends OutputStream {
     }
 
     /** Without what no text has: grep(1) shows nothing of a log with one such letter. */
-    static String plain(String line) {
-        return line.stripTrailing().replaceAll("[\\p{Cntrl}&&[^\t]]", "?");
+    private static String plain(String line) {
+        return FailureCause.withoutColours(line).stripTrailing().replaceAll("[\\p{Cntrl}&&[^\t]]", "?");
     }
 }

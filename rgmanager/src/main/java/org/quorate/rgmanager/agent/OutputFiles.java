@@ -1,14 +1,12 @@
 package org.quorate.rgmanager.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,13 +78,15 @@ final class OutputFiles implements AutoCloseable {
         return ProcessBuilder.Redirect.appendTo(file.toFile());
     }
 
-    /** The beginning of the resource's file, for the log. */
-    List<String> firstLines(RunAgent run) {
-        try (var in = Files.newInputStream(fileOf(run))) {
-            return new String(in.readNBytes(OutputExcerpt.MOST), UTF_8).lines().map(OutputExcerpt::plain).toList();
+    /** Copies what the resource's file holds now, and closes the sink. A daemon may go on writing to the file. */
+    void copy(RunAgent run, OutputStream sink) {
+        try (sink; var in = Files.newInputStream(fileOf(run))) {
+            var buffer = new byte[OutputExcerpt.MOST];
+            for (long left = Math.min(Files.size(fileOf(run)), MOST_BYTES); left > 0; left -= buffer.length) {
+                sink.write(buffer, 0, in.readNBytes(buffer, 0, buffer.length));
+            }
         } catch (IOException unreadable) {
             LOG.info("{} cannot be read: {}", fileOf(run), unreadable.toString());
-            return List.of();
         }
     }
 

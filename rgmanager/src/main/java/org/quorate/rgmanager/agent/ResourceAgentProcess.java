@@ -2,6 +2,7 @@ package org.quorate.rgmanager.agent;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -71,7 +72,12 @@ public final class ResourceAgentProcess {
 
     /** Passes on the first lines that it writes, if its output is a pipe. */
     public void logOutput(Consumer<String> log) {
-        child.copyOutputTo(new OutputExcerpt(log));
+        copyOutputTo(new OutputExcerpt(log));
+    }
+
+    /** Passes on all that it writes, if its output is a pipe. */
+    void copyOutputTo(OutputStream sink) {
+        child.copyOutputTo(sink);
     }
 
     /** Its processes that were killed and still exist. */

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
@@ -50,6 +52,24 @@ class AgentRunsTest {
                 Map.of("OCF_RESKEY_name", "a b"), timeout);
         runs.start(ServiceName.parse("service:web"), run, end -> ended.complete(end.exitCode()));
         return ended.get(20, TimeUnit.SECONDS);
+    }
+
+    @ParameterizedTest(name = "{0}: {2}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        start  | seq -f '<info> step %g' 5000; echo no licence                | no licence
+        status | seq -f '<info> step %g' 5000; echo no licence                | no licence
+        start  | printf '\\033[31mno licence\\033[0m'                          | no licence
+        stop   | echo ocf-exit-reason:it is busy; seq 5                       | it is busy
+        start  | date '+%b %d %T ERROR: no nic'; echo 'Usage: test.sh start'  | no nic
+        status | echo cannot log in with $OCF_RESKEY_password                 | cannot log in with (hidden)
+        """)
+    void reportsTheCauseOfAFailure(String operation, String script, String cause) throws Exception {
+        agent(script + "; exit 1");
+        var ended = new CompletableFuture<String>();
+        runs.start(ServiceName.parse("service:web"), new RunAgent("service:web/test:a", "test.sh", "test", "a",
+                operation, List.of(), 0, Map.of("OCF_RESKEY_password", "hunter2"), Duration.ZERO),
+                end -> ended.complete(end.output()));
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(cause);
     }
 
     @Test

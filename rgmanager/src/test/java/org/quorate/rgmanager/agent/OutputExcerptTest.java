@@ -21,7 +21,7 @@ class OutputExcerptTest {
     void logsOutputLineByLine() throws IOException {
         assertThat(logged("")).isEmpty();
         assertThat(logged("one\r\n\ntwo")).containsExactly("one", "", "two");
-        assertThat(logged("\0 is no\ttext\n\033[1m")).containsExactly("? is no\ttext", "?[1m");
+        assertThat(logged("\0 is no\ttext\n\033[1mbold")).containsExactly("? is no\ttext", "bold");
     }
 
     @Test

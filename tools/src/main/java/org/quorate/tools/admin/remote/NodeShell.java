@@ -8,9 +8,12 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import org.quorate.cause.FailureCause;
+import org.quorate.cause.LoginRemedy;
 import org.quorate.system.ChildProcess;
 
 /** A root shell on a node. Credentials belong on its standard input, because every user can read a command line. */
@@ -25,10 +28,14 @@ public record NodeShell(String name) {
             return status == 0;
         }
 
-        /** The cause of a failure, in one line. */
+        /** The cause of a failure, in one line, with the remedy if ssh or sudo has refused. */
         public String reason() {
-            var lines = (err.isBlank() ? out : err).strip().lines().toList();
-            return lines.isEmpty() ? "exit status " + status : lines.getLast().strip();
+            return complaint().orElseGet(() -> FailureCause.of(out).textOr("exit status " + status));
+        }
+
+        /** The same if the standard error tells it. */
+        public Optional<String> complaint() {
+            return Optional.of(LoginRemedy.explain(FailureCause.of(err))).filter(text -> !text.isEmpty());
         }
     }
 
@@ -66,8 +73,10 @@ public record NodeShell(String name) {
             // A script that ends without reading its input reports why by its exit status.
             child.feed(input, _ -> {});
             var status = child.await(limit);
-            return status.isPresent() ? new Result(status.getAsInt(), out.toString(UTF_8), err.toString(UTF_8))
-                    : new Result(NO_ANSWER, "", "not finished within " + limit.toSeconds() + " s");
+            String errors = err.toString(UTF_8);
+            return status.isPresent() ? new Result(status.getAsInt(), out.toString(UTF_8), errors)
+                    : new Result(NO_ANSWER, "", errors.substring(0, errors.lastIndexOf('\n') + 1)
+                            + "not finished within " + limit.toSeconds() + " s");
         } catch (IOException failed) {
             return new Result(1, "", failed.getMessage());
         } catch (InterruptedException interrupted) {

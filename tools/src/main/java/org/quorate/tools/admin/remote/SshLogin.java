@@ -16,6 +16,8 @@ record SshLogin(String host, List<String> client, Optional<String> password) {
     /** sudo ignores remembered passwords with -k, so it always takes this line before the script gets its input. */
     private static final String WITH_PASSWORD = "sudo -k -S -p ''";
     private static final String WITHOUT_PASSWORD = "sudo -n";
+    /** A script's first line of errors. What comes before it is a banner, a lecture, or from the login's shell. */
+    private static final String BEGUN = "quorate: logged in";
 
     /**
      * The logins to try, in order: as the user who has called sudo, as the caller's ssh is configured, and as root.
@@ -43,10 +45,15 @@ record SshLogin(String host, List<String> client, Optional<String> password) {
     NodeShell.Result run(String script, String input, Duration limit) {
         String asRoot = "[ \"$(id -u)\" = 0 ] || set -- " + (password.isPresent() ? WITH_PASSWORD : WITHOUT_PASSWORD)
                 + " \"$@\"; exec \"$@\"";
-        return NodeShell.execute(ssh("-T", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10",
+        var result = NodeShell.execute(ssh("-T", "-o", "BatchMode=yes", "-o", "ConnectTimeout=10",
                         "-o", "ServerAliveInterval=10", "--", host,
-                        "sh -c " + NodeShell.quoted(asRoot) + " sh sh -c " + NodeShell.quoted(script)),
+                        "sh -c " + NodeShell.quoted(asRoot) + " sh sh -c "
+                                + NodeShell.quoted("echo " + BEGUN + " >&2; " + script)),
                 password.map(line -> line + "\n").orElse("") + input, limit);
+        int begun = result.err().indexOf(BEGUN + "\n");
+        return begun < 0 ? result
+                : new NodeShell.Result(result.status(), result.out(),
+                        result.err().substring(begun + BEGUN.length() + 1));
     }
 
     private List<String> ssh(String... arguments) {

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.cause.FailureCause;
+import org.quorate.cause.LoginRemedy;
 
 /** Finds the login that works for each machine, once for each command: sshd locks out a client that fails often. */
 final class SshLogins {
@@ -51,8 +53,12 @@ final class SshLogins {
 
     private static NodeShell.Result withAgentHint(NodeShell.Result failed) {
         boolean hidden = System.getenv("SUDO_USER") != null && System.getenv("SSH_AUTH_SOCK") == null;
-        return hidden && failed.err().contains("publickey") ? new NodeShell.Result(failed.status(), "",
-                failed.reason() + " For a key in an agent, use 'sudo --preserve-env=SSH_AUTH_SOCK'") : failed;
+        var cause = FailureCause.of(failed.err());
+        if (!hidden || !LoginRemedy.of(cause).equals(Optional.of(LoginRemedy.KEY_REFUSED))) {
+            return failed;
+        }
+        return new NodeShell.Result(failed.status(), "",
+                cause.text() + " For a key in an agent, use 'sudo --preserve-env=SSH_AUTH_SOCK'");
     }
 
     private boolean works(SshLogin login, Map<SshLogin, NodeShell.Result> failures) {

@@ -81,8 +81,8 @@ record NodeScripts(String node) {
                 PATCH_LIMIT);
         result.out().lines().forEach(printed -> progress.println("  | " + Table.printable(printed)));
         if (!result.success()) {
-            throw new IOException((result.err().isBlank() ? "the command has exited with " + result.status()
-                    : result.reason()) + "; see " + PATCH_LOG + " on " + node);
+            throw new IOException(result.complaint().orElse("the command has exited with " + result.status())
+                    + "; see " + PATCH_LOG + " on " + node);
         }
     }
 
