@@ -51,15 +51,27 @@ record NodeScripts(String node) {
             """;
     private static final String UNFIRED = "/var/lib/cluster/watchdog.unfired";
     /**
+     * Sets {@code limit} to twice the timeout that cmand has set on the device, which may be longer than the configured
+     * one. The deadline that cmand writes at a feed tells that timeout, in hundredths of a second of uptime.
+     */
+    private static final String RESET_LIMIT = """
+            read -r before < %1$s || exit
+            while read -r deadline < %1$s && [ "$deadline" = "$before" ]; do sleep 0.05; done
+            read -r deadline < %1$s && read -r now _ < /proc/uptime || exit
+            seconds=$(((deadline - ${now%%.*}${now#*.} + 99) / 100))
+            export limit=$((2 * (seconds > %2$d ? seconds : %2$d)))
+            """;
+    /**
      * The marker is absent only while nothing but the device can reset the node. The timer that stands in for a dead
      * device still acts before the others' wait is over.
      */
     private static final String STARVE = """
             cman_tool status | grep -q '^Flags:.*Watchdog' || { echo "its watchdog is not armed" >&2; exit 1; }
+            %2$s
             : > %1$s && sync /var/lib/cluster || exit
             setsid sh -c 'sleep 1; kill -s STOP $0; sleep 0.1
                 %3$s && rm %1$s && sync /var/lib/cluster &
-                sleep %2$d; : > %1$s; timeout 1 sync /var/lib/cluster
+                sleep $limit; : > %1$s; timeout 1 sync /var/lib/cluster
                 sleep 10; kill -s CONT $0' $(cat /run/cluster/cmand.pid) < /dev/null > /dev/null 2>&1 &
             """;
 
@@ -102,9 +114,13 @@ record NodeScripts(String node) {
 
     /** Stops the feeding of the watchdog. To try the device alone, {@code reset-timer} is postponed. */
     void starveWatchdog(WatchdogConfig watchdog, boolean deviceAlone) throws IOException {
-        long limit = watchdog.timeout().multipliedBy(2).toSeconds();
-        run(STARVE.formatted(UNFIRED, limit,
-                deviceAlone ? "/usr/lib/quorate/reset-timer --postpone " + (limit + 1) : "true"));
+        run(STARVE.formatted(UNFIRED, resetLimit("/run/cluster/cmand.deadline", watchdog.timeout()),
+                deviceAlone ? "/usr/lib/quorate/reset-timer --postpone $((limit + 1))" : "true"));
+    }
+
+    /** The lines that set {@code limit} to the seconds in which a device that is no longer fed must reset its node. */
+    static String resetLimit(String deadlineFile, Duration configured) {
+        return RESET_LIMIT.formatted(deadlineFile, configured.toSeconds());
     }
 
     /** Fails if the node has outlived the timeout of its watchdog. */
