@@ -46,7 +46,7 @@ refuse_beside_old_daemons() {
 }
 
 disable_scripts() {
-    for script; do rm -f /etc/rc?.d/[SK][0-9][0-9]"$script"; done
+    for script; do rm -f /etc/rc?.d/[SK][0-9][0-9]"$script" /etc/rc.d/rc?.d/[SK][0-9][0-9]"$script"; done
 }
 
 # Releases up to 0.3.0 let every user read the logs. The owner and the group stay as the administrator set them.

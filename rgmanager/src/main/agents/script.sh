@@ -181,7 +181,7 @@ status() {
     return "$OCF_ERR_GENERIC"
 }
 
-case ${file%/*} in /etc/init.d | /etc/rc.d/init.d) refuse_system_program "${file##*/}" "${1:-}" ;; esac
+case ${file%/*} in /etc/init.d | /etc/rc.d | /etc/rc.d/init.d) refuse_system_program "${file##*/}" "${1:-}" ;; esac
 case ${1:-} in
     start) start ;;
     stop) stop ;;

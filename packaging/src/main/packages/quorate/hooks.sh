@@ -84,6 +84,8 @@ after_upgrade() {
 
 after_trigger() {
     finish_tree
+    # On SUSE, the rpms of releases up to 0.5.0 put their init scripts there.
+    rmdir /etc/init.d/init.d 2>/dev/null || :
     $lib/renew-caches || :
 }
 

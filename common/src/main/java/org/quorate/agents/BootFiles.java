@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.config.xml.Element;
+import org.quorate.system.InitLayout;
 import org.quorate.system.Paths;
 
 /** The init scripts, VMs and mounts that a machine starts at boot. The agent {@code systemd} speaks for units. */
@@ -21,7 +22,7 @@ final class BootFiles {
             "usr/local/lib/systemd/system", "usr/lib/systemd/system", "lib/systemd/system",
             "run/systemd/generator.late");
     private static final Pattern WANTS = Pattern.compile(".+\\.target\\.(wants|requires|upholds)");
-    private static final Pattern INIT_SCRIPT = Pattern.compile("/etc/(?:rc\\.d/)?init\\.d/([^/]+)");
+    private static final Pattern INIT_SCRIPT = Pattern.compile(InitLayout.SCRIPTS + "([^/]+)");
 
     private final Paths paths;
     private final Set<Path> fstab;
@@ -44,8 +45,10 @@ final class BootFiles {
             }
         }
         for (int level = 2; level <= 5; level++) {
-            list(paths.at("etc/rc" + level + ".d")).stream().filter(link -> nameOf(link).matches("S\\d\\d.+"))
-                    .forEach(link -> startLinks.putIfAbsent(nameOf(link).substring("S00".length()), link));
+            for (var folder : InitLayout.runLevel(paths, level)) {
+                list(folder).stream().filter(link -> nameOf(link).matches("S\\d\\d.+"))
+                        .forEach(link -> startLinks.putIfAbsent(nameOf(link).substring("S00".length()), link));
+            }
         }
         list(paths.at("etc/libvirt/qemu/autostart")).forEach(link -> startLinks.put(nameOf(link), link));
     }

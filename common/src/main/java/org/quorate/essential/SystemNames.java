@@ -3,6 +3,7 @@ package org.quorate.essential;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.system.InitLayout;
 
 /** The directories, units and init scripts that are essential on every node. ocf-shellfuncs has the same lists. */
 public final class SystemNames {
@@ -21,7 +22,7 @@ public final class SystemNames {
             "rescue", "emergency", "shutdown", "reboot", "halt", "poweroff");
 
     private static final Pattern INIT_SCRIPT =
-            Pattern.compile("/etc/(?:rc\\.d/)?(?:init\\.d/|rc.\\.d/[SK]\\d\\d)([^/]+)");
+            Pattern.compile("(?:" + InitLayout.SCRIPTS + "|" + InitLayout.RUN_LEVELS + "[SK]\\d\\d)([^/]+)");
     private static final Pattern UNIT = Pattern.compile("(.+)\\.(?:service|socket|target|timer)");
 
     private SystemNames() {}

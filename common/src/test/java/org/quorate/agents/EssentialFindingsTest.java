@@ -94,6 +94,8 @@ class EssentialFindingsTest {
         systemd name='a' unit='-.mount'                 | a system directory
         systemd name='a' unit='var-log.mount'           | a system directory
         script name='a' file='/etc/rc.d/init.d/cman'    | the cluster software
+        script name='a' file='/etc/rc.d/fenced'         | the cluster software
+        script name='a' file='/etc/init.d/rc3.d/S21ccsd' | the cluster software
         script name='a' file='/opt/ha'                  | leads to /etc/init.d/cman
         """)
     void refusesWhatANodeLivesOn(String resource, String whose) {

@@ -85,6 +85,8 @@ class InspectionTest {
             0 | <script file='/etc/init.d/db'/> | ETC/multi-user.target.wants/db.service ETC/db.service>/dev/null
             1 | <script file='/etc/init.d/al'/> | ETC/multi-user.target.wants/db.service LIB/al.service>db.service
             1 | <script file='/etc/init.d/db'/> | etc/rc3.d/S20db
+            1 | <script file='/etc/init.d/db'/> | etc/init.d/rc3.d/S20db etc/rc.d>init.d
+            1 | <script file='/etc/rc.d/db'/>   | ETC/multi-user.target.wants/db.service
             0 | <script file='/etc/init.d/db'/> | etc/rc3.d/K20db etc/rc3.d/S20dbus
             0 | <script file='/etc/init.d/db'/> | etc/rc3.d/S20db LIB/db.service run/systemd/system/x
             1 | <script file='/etc/init.d/db'/> | GEN.late/multi-user.target.wants/db.service

@@ -18,7 +18,13 @@ import org.eclipse.packager.rpm.build.SimpleFileInformationCustomizer;
 import org.eclipse.packager.rpm.deps.RpmDependencyFlags;
 import org.eclipse.packager.rpm.header.Header;
 
-/** An RPM package for RHEL 9 and later. */
+/**
+ * An RPM package for RHEL 9 and later, and for SUSE.
+ *
+ * <p>{@code /etc/init.d} is the only name that reaches the init scripts on both: RHEL links it to {@code rc.d/init.d},
+ * and SUSE links {@code /etc/rc.d} to it. The package requires that path and does not own it, so rpm installs the
+ * system's link or directory first.
+ */
 record RpmFormat(Recipe recipe, Payload payload) {
     // rpm's TRANSFILETRIGGER tags, which the library does not know.
     private static final int TRIGGER_SCRIPTS = 5076;
@@ -86,8 +92,7 @@ record RpmFormat(Recipe recipe, Payload payload) {
     private void addFiles(RpmBuilder rpm) throws IOException {
         var context = rpm.newContext();
         for (var entry : payload.withoutSystemDirectories().entries().entrySet()) {
-            // /etc/init.d is a link there; a directory of that name would keep chkconfig from being installed.
-            String path = entry.getKey().replaceFirst("^/etc/init\\.d/", "/etc/rc.d/init.d/");
+            String path = entry.getKey();
             SimpleFileInformationCustomizer attributes = information -> {
                 information.setTimestamp(recipe.release().time());
                 information.setMode((short) entry.getValue().mode());
@@ -104,7 +109,7 @@ record RpmFormat(Recipe recipe, Payload payload) {
     }
 
     private static Set<FileFlags> flags(String path) {
-        if (path.startsWith("/etc/") && !path.startsWith("/etc/rc.d/")) {
+        if (path.startsWith("/etc/") && !path.startsWith("/etc/init.d/")) {
             return EnumSet.of(FileFlags.CONFIGURATION, FileFlags.NOREPLACE);
         }
         if (path.endsWith("/copyright")) {

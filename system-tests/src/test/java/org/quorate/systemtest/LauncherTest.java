@@ -230,6 +230,9 @@ class LauncherTest {
         for (String name : List.of("quorate-functions", "rgmanager")) {
             Files.copy(SOURCE.resolve("etc/init.d").resolve(name), scripts.resolve(name));
         }
+        Path functions = Files.createDirectories(folder.resolve("usr/lib/quorate")).resolve("quorate-functions");
+        Files.write(functions,
+                Files.readAllBytes(SOURCE.resolve("dist/src/main/tree/usr/lib/quorate/quorate-functions")));
         java("25.0.1", "if mkdir " + folder + "/crashed; then echo ready > " + ready() + "; exit 70; fi;"
                 + "trap 'rm " + run + "/rgmanager.pid; echo orderly > " + folder + "/end; exit 0' TERM;"
                 + "echo $$ > " + run + "/rgmanager.pid; while :; do sleep 0.1; done");

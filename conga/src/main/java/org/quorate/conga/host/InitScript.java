@@ -2,7 +2,7 @@ package org.quorate.conga.host;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import org.quorate.system.InitLayout;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessOwner;
 
@@ -22,10 +22,13 @@ public record InitScript(String name, boolean running, boolean atBoot, long sinc
         if (Files.exists(paths.at("etc/systemd/system/multi-user.target.wants/" + unit))) {
             return true;
         }
-        try (var links = Files.newDirectoryStream(paths.at("etc/rc3.d"), "S??" + script)) {
-            return links.iterator().hasNext();
-        } catch (NoSuchFileException absent) {
-            return false;
+        for (var folder : InitLayout.runLevel(paths, 3).stream().filter(Files::isDirectory).toList()) {
+            try (var links = Files.newDirectoryStream(folder, "S??" + script)) {
+                if (links.iterator().hasNext()) {
+                    return true;
+                }
+            }
         }
+        return false;
     }
 }

@@ -50,6 +50,15 @@ class InitScriptTest {
                 .contains("still running after 6 seconds");
     }
 
+    /** dpkg removes the package's programs, and keeps its init scripts. */
+    @ParameterizedTest
+    @CsvSource({"start, 5", "stop, 0", "status, 3"})
+    void aScriptOfARemovedPackageSaysSo(String action, int status) throws IOException {
+        Files.delete(node.file(StubNode.FUNCTIONS));
+
+        assertThat(node.script("cman", action).status()).isEqualTo(status);
+    }
+
     @Test
     void aNodeIsStartedInOrderAndStoppedInReverse() throws IOException {
         for (var script : IN_ORDER) {

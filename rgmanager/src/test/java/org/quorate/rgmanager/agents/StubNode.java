@@ -13,6 +13,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** An installed tree below a folder: its daemons do nothing but run, its tools write down how they are called. */
 final class StubNode implements AutoCloseable {
+    static final String FUNCTIONS = "usr/lib/quorate/quorate-functions";
     static final List<String> DAEMONS = List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager");
 
     private static final String DAEMON = """
@@ -59,13 +60,14 @@ final class StubNode implements AutoCloseable {
     StubNode(Path root) throws IOException {
         this.root = root;
         for (var folder : List.of("usr/sbin", "etc/cluster", "etc/sysconfig", "etc/init.d", "run/cluster",
-                "var/lock/subsys")) {
+                "var/lock/subsys", "usr/lib/quorate")) {
             Files.createDirectories(root.resolve(folder));
         }
         for (var script : List.of("quorate-functions", "ccsd", "cman", "fenced", "rgmanager")) {
             Files.copy(Program.ETC.resolve("init.d").resolve(script), root.resolve("etc/init.d").resolve(script),
                     StandardCopyOption.COPY_ATTRIBUTES);
         }
+        Files.copy(Program.ETC.resolveSibling("dist/src/main/tree").resolve(FUNCTIONS), root.resolve(FUNCTIONS));
         Files.writeString(root.resolve("etc/cluster/cluster.conf"), "<cluster/>");
         for (var daemon : DAEMONS) {
             program(daemon, DAEMON);

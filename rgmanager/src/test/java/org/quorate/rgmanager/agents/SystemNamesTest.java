@@ -28,7 +28,8 @@ class SystemNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"systemd, unit, quorate-rejoin.service", "script, file, /etc/rc.d/init.d/qdiskd"})
+    @CsvSource({"systemd, unit, quorate-rejoin.service", "script, file, /etc/rc.d/init.d/qdiskd",
+        "script, file, /etc/rc.d/qdiskd"})
     void anAgentSaysWhoseItIs(String agent, String parameter, String value) {
         var outcome = Program.run(List.of(Program.agent(agent), "status"), Map.of("OCF_RESKEY_" + parameter, value));
 

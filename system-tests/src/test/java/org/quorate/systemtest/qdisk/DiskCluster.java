@@ -64,7 +64,7 @@ record DiskCluster(Path folder, List<Host> hosts) {
 
     /** From its next boot on, a host runs the programs of this tree. */
     static void use(Host host, Path tree) throws IOException {
-        for (var part : List.of("etc/init.d", "usr/sbin", "usr/share")) {
+        for (var part : List.of("etc/init.d", "usr/lib", "usr/sbin", "usr/share")) {
             Files.deleteIfExists(host.root().resolve(part));
             Files.createSymbolicLink(host.root().resolve(part), tree.resolve(part));
         }

@@ -92,6 +92,8 @@ class CmanScriptTest {
                 configuration);
         Files.copy(SCRIPTS.resolve("quorate-functions"),
                 Files.createDirectories(folder.resolve("etc/init.d")).resolve("quorate-functions"));
+        Files.copy(Build.HOME.resolve("dist/src/main/tree/usr/lib/quorate/quorate-functions"),
+                Files.createDirectories(folder.resolve("usr/lib/quorate")).resolve("quorate-functions"));
         for (String name : List.of("cman_tool", "cmand", "dlmd")) {
             program(name, "");
         }

@@ -35,6 +35,13 @@ class UnitsTest {
                 .allSatisfy(script -> assertThat(UNITS.resolve(script + ".service")).exists());
     }
 
+    /** Distributions lay that folder out differently, and systemd skips a unit whose condition cannot be run. */
+    @Test
+    void noUnitNeedsTheFolderOfInitScripts() throws IOException {
+        assertThat(names(UNITS)).isNotEmpty()
+                .allSatisfy(unit -> assertThat(text(UNITS.resolve(unit))).doesNotContain("/init.d", "/etc/rc.d"));
+    }
+
     @Test
     void unitsUseEverySharedSetting() throws IOException {
         var units = names(UNITS).stream().map(unit -> text(UNITS.resolve(unit))).collect(Collectors.joining())
