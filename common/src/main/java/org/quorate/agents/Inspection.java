@@ -88,7 +88,7 @@ public record Inspection(List<Finding> lacks, List<Finding> atBoot, List<FenceRe
     private static List<FenceReply.FailedCheck> withoutAgents(ClusterConfig config, String self,
             MissingPrograms programs) {
         return config.nodes().stream().filter(node -> !node.name().equals(self)).flatMap(node -> node.methods().stream()
-                .flatMap(method -> method.devices().stream())
+                .flatMap(method -> method.devices().stream()).filter(device -> !device.needsPacemaker())
                 .filter(device -> !device.agentName().equals("fence_manual") && !programs.hasFenceAgent(device.agent()))
                 .map(device -> new FenceReply.FailedCheck(node.name(), device.name(), false,
                         self + " has no fence agent " + device.agent(), 0))).distinct().toList();

@@ -39,6 +39,11 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
         this(name, id, votes, weight, altName, multicast, methods, unfence, false);
     }
 
+    /** Whether it has a fence method, besides those that {@linkplain FenceMethod#needsPacemaker need Pacemaker}. */
+    public boolean hasMethod() {
+        return !methods.stream().allMatch(FenceMethod::needsPacemaker);
+    }
+
     /** Whether the file gives it a number. */
     public boolean hasId() {
         return id > 0;

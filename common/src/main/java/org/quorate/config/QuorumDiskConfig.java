@@ -142,7 +142,7 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
             var watchdog = WatchdogConfig.of(config);
             var delays = List.of(config.fence().postFailDelay(), config.fence().postJoinDelay());
             boolean automatic = delays.stream().noneMatch(Duration::isNegative)
-                    && (watchdog.isPresent() || config.nodes().stream().noneMatch(node -> node.methods().isEmpty()));
+                    && (watchdog.isPresent() || config.nodes().stream().allMatch(NodeConfig::hasMethod));
             var turn = METHODS.plus(Collections.max(delays)).plus(watchdog
                     .map(one -> one.lease().plus(one.timeout().multipliedBy(WATCHDOG_TIMEOUTS))).orElse(Duration.ZERO));
             return new Fencing(watchdog.isPresent(), Optional.of(turn).filter(_ -> automatic));

@@ -38,6 +38,6 @@ public record WatchdogConfig(String device, Duration timeout, Duration lease) {
 
     /** Whether the watchdog is on, and some node has no other way of being fenced. */
     public static boolean isReliedOn(ClusterConfig config) {
-        return of(config).isPresent() && config.nodes().stream().anyMatch(node -> node.methods().isEmpty());
+        return of(config).isPresent() && config.nodes().stream().anyMatch(node -> !node.hasMethod());
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
@@ -34,12 +35,14 @@ public final class FenceFindings {
     private record Reach(Use use, FenceTarget target) {}
 
     /**
-     * Two nodes with one target, and required parameters that are missing.
+     * Two nodes with one target, required parameters that are missing, and a file that leaves fencing to Pacemaker.
      *
      * @param metadata of an agent by its name in cluster.conf; empty if it is not installed here
      */
     public static List<Problem> faults(ClusterConfig config, Function<String, Optional<AgentMetadata>> metadata) {
         var problems = new Problems();
+        PacemakerRedirect.in(config.root()).ifPresent(device ->
+                problems.warning(device, "fence-pacemaker", PacemakerRedirect.FINDING, PacemakerRedirect.REMEDY));
         var agents = new HashMap<String, AgentMetadata>();
         var reached = new HashMap<FenceTarget.Place, List<Reach>>();
         for (var use : uses(config)) {
@@ -84,7 +87,7 @@ public final class FenceFindings {
             var devices = node.methods().stream().flatMap(method -> method.devices().stream()).toList();
             var plugs = new HashSet<FenceDevice>();
             for (int index = 0; index < Math.min(devices.size(), written.size()); index++) {
-                if (plugs.add(devices.get(index).plug())) {
+                if (!devices.get(index).needsPacemaker() && plugs.add(devices.get(index).plug())) {
                     uses.add(new Use(node.name(), devices.get(index), written.get(index)));
                 }
             }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.Setting;
 import org.quorate.fencing.DeviceResult.Result;
 import org.quorate.fencing.StatusCheck.State;
@@ -292,6 +293,9 @@ public final class MethodRun {
 
     private FenceAgentProcess.End call(Step step) throws InterruptedException {
         var device = devices.get(step.device());
+        if (device.needsPacemaker()) {
+            return refuse(step, Optional.empty(), Result.AGENT, PacemakerRedirect.REFUSAL);
+        }
         var program = catalogue.find(device.agent());
         if (program.isEmpty()) {
             return refuse(step, Optional.empty(), Result.FORK, "not found in " + catalogue.places());

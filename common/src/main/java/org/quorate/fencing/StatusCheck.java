@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.config.fence.PacemakerRedirect;
 
 /**
  * Asks fence devices for a node's state, which changes nothing: to know whether they would do their work, how long that
@@ -88,6 +89,9 @@ public final class StatusCheck {
 
     /** Asks one device. */
     public Answer ask(FenceDevice device) throws InterruptedException {
+        if (device.needsPacemaker()) {
+            return failed(device, State.UNASKED, PacemakerRedirect.REFUSAL);
+        }
         var program = catalogue.find(device.agent());
         if (program.isEmpty()) {
             return failed(device, State.UNKNOWN, "not found in " + catalogue.places());

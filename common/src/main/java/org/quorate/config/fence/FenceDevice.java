@@ -63,6 +63,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
         return List.of("fence_mpath", "fence_scsi").contains(agentName());
     }
 
+    /** Whether the agent is {@linkplain PacemakerRedirect Pacemaker's}, and so fences nothing. */
+    public boolean needsPacemaker() {
+        return PacemakerRedirect.isAgent(agent);
+    }
+
     /** This use without its action: equal for the two elements that switch one outlet off and on. */
     public FenceDevice plug() {
         return new FenceDevice(name, agent, own.stream()

@@ -18,8 +18,13 @@ public record FenceMethod(String name, List<FenceDevice> devices) {
 
     /** Whether it can fence a node without a person, and whatever has happened to that node. */
     public boolean isAutomatic() {
-        return !devices.isEmpty() && devices.stream()
+        return !devices.isEmpty() && !needsPacemaker() && devices.stream()
                 .noneMatch(device -> device.agentName().equals("fence_manual") || device.onlyListens());
+    }
+
+    /** Whether one of its devices {@linkplain FenceDevice#needsPacemaker needs Pacemaker}, so that it always fails. */
+    public boolean needsPacemaker() {
+        return devices.stream().anyMatch(FenceDevice::needsPacemaker);
     }
 
     /** Whether it has devices, and none of them {@linkplain FenceDevice#onlyListens switches anything}. */

@@ -47,7 +47,7 @@ public final class SettingAdvice {
     /** What somebody ought to know whose services no node can take over by itself; empty where one can. */
     public static Optional<String> withoutFencing(ClusterConfig config) {
         boolean fenced = WatchdogConfig.of(config).isPresent()
-                || config.nodes().stream().anyMatch(node -> !node.methods().isEmpty());
+                || config.nodes().stream().anyMatch(NodeConfig::hasMethod);
         boolean services = config.root().child("rm").stream()
                 .anyMatch(rm -> rm.child("service").isPresent() || rm.child("vm").isPresent());
         return fenced || !services || config.nodes().size() < 2 ? Optional.empty()
