@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.OcfFolder;
 import org.quorate.cli.GarbledArguments;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
@@ -110,8 +111,8 @@ public final class CcsTool {
             case "genkey" -> generateKey(arguments.isEmpty() ? paths.authKey() : Path.of(arguments.getFirst()));
             case "rekey" -> new Rekey(paths, out, err).run(arguments);
             case "query" -> Queries.run(paths, arguments, out, err);
-            case "import" -> new Import(OcfFolder.of(paths), new PredictorProcess(paths, Duration.ZERO)::ask, System.in,
-                    out, err).run(arguments);
+            case "import" -> new Import(OcfFolder.of(paths), AgentCatalogue.of(paths),
+                    new PredictorProcess(paths, Duration.ZERO)::ask, System.in, out, err).run(arguments);
             default -> edit(command, arguments);
         };
     }

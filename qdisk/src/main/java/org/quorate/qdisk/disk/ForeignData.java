@@ -12,6 +12,7 @@ enum ForeignData {
     LUKS("a LUKS volume", 0, "4c554b53babe"),
     LVM("an LVM physical volume", 512, "4c4142454c4f4e45"),
     SWAP("swap space", 4086, "53574150535041434532"),
+    SBD("the header of Pacemaker's sbd", 0, "5342445f5342445f"),
     BOOT_SECTOR("a partition table or boot sector", 510, "55aa"),
     CLUSTER_MANAGER("a Red Hat Cluster Manager 1.2.x header", 32, "39119fcd");
 

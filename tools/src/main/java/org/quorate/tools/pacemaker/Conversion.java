@@ -9,6 +9,7 @@ import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Constraints;
@@ -36,10 +37,10 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
      *
      * @throws Unreadable if there is no valid result
      */
-    static Conversion of(Element configuration, Corosync corosync, OcfFolder agents) {
+    static Conversion of(Element configuration, Corosync corosync, OcfFolder agents, AgentCatalogue fenceAgents) {
         Map<Origin, String> refused = new HashMap<>();
         for (int round = 1;; round++) {
-            Conversion conversion = attempt(configuration, corosync, refused);
+            Conversion conversion = attempt(configuration, corosync, fenceAgents, refused);
             List<Problem> errors = errors(conversion.printout(), agents);
             if (errors.isEmpty()) {
                 return conversion;
@@ -54,13 +55,14 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
         }
     }
 
-    private static Conversion attempt(Element configuration, Corosync corosync, Map<Origin, String> refused) {
+    private static Conversion attempt(Element configuration, Corosync corosync, AgentCatalogue fenceAgents,
+            Map<Origin, String> refused) {
         var notes = new Notes();
         var cib = new Cib(configuration);
         var nodes = new Nodes(cib, corosync, notes);
         var resources = new Resources(cib, nodes.all().size(), nodes.pingHosts(), notes.about(ServiceSection.class));
         List<Constraint> constraints = Constraints.read(cib, resources, notes.about(ServiceSection.class));
-        var sections = new ClusterSections(cib, corosync, nodes, notes);
+        var sections = new ClusterSections(cib, corosync, nodes, fenceAgents::metadataIfInstalled, notes);
         Tag cluster = sections.tag(resources.all(), constraints, refused);
         var services = new ServiceSection(cib, nodes, notes).convert(resources.all(), constraints, refused);
         cluster.add(services.rm());

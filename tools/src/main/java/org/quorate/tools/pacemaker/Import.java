@@ -10,6 +10,7 @@ import java.util.List;
 import org.quorate.agents.OcfFolder;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Corosync;
@@ -25,6 +26,7 @@ public final class Import {
     private static final String HELP = "Usage: " + USAGE + "\n\n" + """
             Prints a cluster.conf for a Pacemaker cluster, and changes nothing.
             cib.xml is the output of 'cibadmin -Q' or 'pcs cluster cib'; - reads standard input.
+            If Pacemaker runs on cman, as on RHEL 6, give its cluster.conf in place of corosync.conf.
             What is approximated, ignored or left out is listed on standard error and in comments.
             Standard error ends with what happens when each node fails.
 
@@ -34,6 +36,7 @@ public final class Import {
     private static final int LARGEST_COROSYNC_CONF = 1 << 20;
 
     private final OcfFolder agents;
+    private final AgentCatalogue fenceAgents;
     private final Predictor predictor;
     private final InputStream in;
     private final PrintStream out;
@@ -47,8 +50,10 @@ public final class Import {
     }
 
     /** The agents are asked for their metadata, as the validator does. */
-    public Import(OcfFolder agents, Predictor predictor, InputStream in, PrintStream out, PrintStream err) {
+    public Import(OcfFolder agents, AgentCatalogue fenceAgents, Predictor predictor, InputStream in, PrintStream out,
+            PrintStream err) {
         this.agents = agents;
+        this.fenceAgents = fenceAgents;
         this.predictor = predictor;
         this.in = in;
         this.out = out;
@@ -69,7 +74,7 @@ public final class Import {
             Element configuration = Cib.configuration(read(arguments.getFirst(), Input.CIB, ClusterFile.LARGEST));
             Corosync corosync = arguments.size() == 1 ? Corosync.NONE
                     : Corosync.parse(read(arguments.getLast(), Input.COROSYNC, LARGEST_COROSYNC_CONF));
-            return print(Conversion.of(configuration, corosync, agents), arguments);
+            return print(Conversion.of(configuration, corosync, agents, fenceAgents), arguments);
         } catch (Unreadable unreadable) {
             return fail(unreadable.line(name(unreadable.input(), arguments)));
         }

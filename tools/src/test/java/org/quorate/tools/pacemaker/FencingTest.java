@@ -184,7 +184,8 @@ class FencingTest {
     void givesASlowDeviceItsTime() {
         var result = CibText.of(primitive("a", "stonith:fence_apc", parameters("pcmk_reboot_timeout=8min"))).imported();
         assertThat(result.elements("fencedevice"))
-                .containsExactly("fencedevice name=a agent=fence_apc power_timeout=480");
+                .containsExactly("fencedevice name=a agent=fence_apc power_timeout=480 login_timeout=480"
+                        + " shell_timeout=480");
         assertThat(result.err()).doesNotContain("pcmk_reboot_timeout");
     }
 
@@ -216,7 +217,7 @@ class FencingTest {
 
     @ParameterizedTest
     @CsvSource({"external/sbd, 0", "null, 0", "external/ssh, 0", "fence_kdump, 0", "external/kdumpcheck, 0",
-        "fence_dummy, 0", "fence_heuristics_ping, 0", "fence_legacy, 1", "../plugin, 1"})
+        "fence_dummy, 0", "fence_pcmk, 0", "fence_heuristics_ping, 0", "fence_legacy, 1", "../plugin, 1"})
     void theWatchdogTakesOverWhereNoDeviceIsLeft(String type, int status) {
         var result = CibText.of(primitive("f", "stonith:" + type)).imported();
         assertThat(result.elements("fence_daemon")).containsExactly("fence_daemon watchdog=/dev/watchdog");

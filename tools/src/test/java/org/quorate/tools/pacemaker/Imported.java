@@ -16,6 +16,7 @@ import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
+import org.quorate.fencing.AgentCatalogue;
 import org.quorate.tools.Sheet;
 import org.quorate.whatif.Forecast;
 import org.quorate.whatif.Prediction;
@@ -23,18 +24,25 @@ import org.quorate.whatif.Prediction;
 /** One run of the command, on a machine without OCF agents unless a test gives some. */
 record Imported(int status, String out, String err) {
     static final OcfFolder NO_AGENTS = new OcfFolder(Path.of("/nonexistent"));
+    static final Import.Predictor NO_PREDICTIONS =
+            _ -> new Forecast("", new Prediction.Votes(true, 1, 1), 0, 0, List.of());
     private static final Set<String> WITH_IDS = Set.of("primitive", "group", "clone", "master", "bundle", "rsc_order",
             "rsc_colocation", "rsc_location", "rsc_ticket", "fencing-level", "alert");
 
     /** Without predictions, since this module does not have the cores of the daemons. */
     static Imported run(OcfFolder agents, byte[] input, String... arguments) {
-        return run(agents, _ -> new Forecast("", new Prediction.Votes(true, 1, 1), 0, 0, List.of()), input, arguments);
+        return run(agents, NO_PREDICTIONS, input, arguments);
     }
 
     static Imported run(OcfFolder agents, Import.Predictor predictor, byte[] input, String... arguments) {
+        return run(agents, new AgentCatalogue(List.of()), predictor, input, arguments);
+    }
+
+    static Imported run(OcfFolder agents, AgentCatalogue fenceAgents, Import.Predictor predictor, byte[] input,
+            String... arguments) {
         var out = new Sheet();
         var err = new Sheet();
-        int status = new Import(agents, predictor, new ByteArrayInputStream(input), out, err)
+        int status = new Import(agents, fenceAgents, predictor, new ByteArrayInputStream(input), out, err)
                 .run(List.of(arguments));
         return new Imported(status, out.text(), err.text());
     }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
@@ -54,7 +55,9 @@ public final class Cib {
                     .orElseThrow(() -> noCib(root.at().line(), "it has no <resources>"));
             case "cib" -> root.child("configuration")
                     .orElseThrow(() -> noCib(root.at().line(), "it has no <configuration>"));
-            default -> throw noCib(root.at().line(), "its root element is <" + Problem.cut(root.name()) + ">");
+            default -> throw PacemakerRedirect.in(root).map(device -> new Unreadable(Origin.Input.CIB,
+                    device.at().line(), PacemakerRedirect.FINDING + "; " + PacemakerRedirect.REMEDY)).orElseGet(() ->
+                    noCib(root.at().line(), "its root element is <" + Problem.cut(root.name()) + ">"));
         };
     }
 

@@ -6,24 +6,27 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.quorate.config.xml.Location;
 import org.quorate.config.xml.XmlFault;
 import org.quorate.config.xml.XmlText;
 import org.quorate.tools.pacemaker.output.Origin;
 
 /**
- * The settings of a corosync.conf.
+ * The settings of a corosync.conf, or of the cluster.conf that takes its place under cman.
  *
+ * @param kind     the usual name of the file, for notes
  * @param settings by their paths, such as {@code totem.token}; without those of the nodes
  * @param lines    the line of each setting
  * @param nodes    the entries of the node list
  */
-public record Corosync(Values settings, Map<String, Integer> lines, List<Node> nodes) {
+public record Corosync(String kind, Values settings, Map<String, Integer> lines, List<Node> nodes) {
     /** For an import without the file. */
-    public static final Corosync NONE = new Corosync(Values.NONE, Map.of(), List.of());
+    public static final Corosync NONE = new Corosync("corosync.conf", Values.NONE, Map.of(), List.of());
 
     private static final int DEEPEST = 8;
     private static final String KEY = "[\\w.-]{1,255}";
+    private static final Pattern CLUSTER_ELEMENT = Pattern.compile("<cluster\\s");
 
     /** An entry of the node list. */
     public record Node(Origin origin, Values settings) {}
@@ -31,16 +34,22 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
     /**
      * Parses a file.
      *
-     * @throws Unreadable if it is no corosync.conf
+     * @throws Unreadable if it is neither kind of file
      */
     public static Corosync parse(byte[] bytes) {
+        String text = text(bytes);
+        return text.stripLeading().startsWith("<") && CLUSTER_ELEMENT.matcher(text).find() ? CmanSettings.parse(bytes)
+                : parse(text);
+    }
+
+    private static Corosync parse(String text) {
         var settings = new LinkedHashMap<String, String>();
         var lines = new LinkedHashMap<String, Integer>();
         var nodes = new LinkedHashMap<Origin, Map<String, String>>();
         var open = new ArrayDeque<String>();
         Map<String, String> node = new LinkedHashMap<>();
         int number = 0;
-        for (var all = text(bytes).lines().map(String::strip).iterator(); all.hasNext();) {
+        for (var all = text.lines().map(String::strip).iterator(); all.hasNext();) {
             String line = all.next();
             number++;
             if (line.isEmpty() || line.startsWith("#")) {
@@ -71,7 +80,7 @@ public record Corosync(Values settings, Map<String, Integer> lines, List<Node> n
         if (settings.keySet().stream().noneMatch(path -> path.startsWith("totem."))) {
             throw malformed(0, "it has no totem section");
         }
-        return new Corosync(Values.of(settings), lines,
+        return new Corosync(NONE.kind, Values.of(settings), lines,
                 nodes.entrySet().stream().map(entry -> new Node(entry.getKey(), Values.of(entry.getValue()))).toList());
     }
 

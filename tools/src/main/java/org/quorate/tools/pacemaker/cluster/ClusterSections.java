@@ -2,7 +2,10 @@ package org.quorate.tools.pacemaker.cluster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.quorate.fencing.AgentMetadata;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Corosync;
@@ -28,15 +31,22 @@ public final class ClusterSections {
     private final Nodes nodes;
     private final Notes notes;
     private final Quorum quorum;
+    private final TimeLimits limits;
 
-    /** Prepares the conversion. */
-    public ClusterSections(Cib cib, Corosync corosync, Nodes nodes, Notes notes) {
+    /**
+     * Prepares the conversion.
+     *
+     * @param fenceAgents the metadata of a fence agent by its name; empty if it is not installed here
+     */
+    public ClusterSections(Cib cib, Corosync corosync, Nodes nodes,
+            Function<String, Optional<AgentMetadata>> fenceAgents, Notes notes) {
         this.cib = cib;
         this.options = cib.properties();
         this.corosync = corosync;
         this.nodes = nodes;
         this.notes = notes;
         this.quorum = new Quorum(cib, corosync, nodes.all(), notes);
+        this.limits = new TimeLimits(options, fenceAgents);
     }
 
     /** Whether Pacemaker would run services on nodes that have no majority of the nodes' votes. */
@@ -55,12 +65,23 @@ public final class ClusterSections {
         boolean sbd = List.of(devices.hadSbd(), options.is("have-watchdog", false), hasWatchdogTimeout())
                 .contains(true);
         List<String> unfenced = fencing.unfenced();
-        // Two nodes that have devices do better with two_node, which rules out the watchdog.
-        boolean majority = nodes.all().size() > 2 || quorum.hasArbiter();
+        Optional<SbdDisk> disk = devices.sbdDisk().filter(_ -> quorum.lacksThirdVote());
+        devices.reportSbd(disk);
+        // Without a third vote, two nodes that have devices do better with two_node, which rules out the watchdog.
+        boolean quorumd = quorum.hasArbiter() || disk.isPresent();
+        boolean majority = nodes.all().size() > 2 || quorumd;
         boolean watchdog = nodes.all().size() > 1 && (!unfenced.isEmpty() || sbd && majority);
 
-        var cluster = new Tag("cluster").set("name", name()).set("config_version", 1);
-        quorum.addTo(cluster, watchdog);
+        String name = name();
+        var cluster = new Tag("cluster").set("name", name).set("config_version", 1);
+        boolean twoNode = quorum.addTo(cluster, watchdog, disk.isPresent());
+        disk.ifPresent(one -> cluster.add(one.quorumd(name, notes)));
+        var headStart = new HeadStart(cib, nodes.all(), devices, fencing, notes);
+        if (twoNode) {
+            headStart.ofPair().ifPresent(cluster::add);
+        } else {
+            headStart.reportUnused();
+        }
         if (watchdog) {
             cluster.add(watchdog(unfenced, sbd));
         } else if (sbd) {
@@ -71,8 +92,8 @@ public final class ClusterSections {
             notes.about(Fencing.SUBJECT).approximated(cib.property("stonith-enabled"), "fencing cannot be switched"
                     + " off: a node that fails, or cannot stop a service, is fenced before its services move");
         }
-        cluster.add(nodes.tag(fencing, quorum.hasArbiter(), Utilization.places(resources)));
-        cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag()));
+        cluster.add(nodes.tag(fencing, quorumd, Utilization.places(resources)));
+        cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag(limits)));
         otherOptions();
         otherSection("alerts", "nobody is told of failures, because alert agents expect Pacemaker's variables; use"
                 + " <notify> with a program or mail");

@@ -1,6 +1,7 @@
 package org.quorate.tools.pacemaker.cluster;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,21 @@ final class FenceDevice {
                 || CUT_STORAGE.contains(agent);
     }
 
+    /** The names of its delays for Pacemaker. */
+    List<String> delays() {
+        return FenceDelay.understood(parameters);
+    }
+
+    FenceDelay pacemakersDelay(Node target) {
+        return FenceDelay.of(parameters, target);
+    }
+
+    /** The agent's own parameter, which is passed on. */
+    FenceDelay agentsDelay() {
+        long seconds = Seconds.parse(parameters.word("delay", "")).orElse(0);
+        return new FenceDelay(seconds, seconds);
+    }
+
     /** Its use in a node's method, or with the action {@code on} in its {@code unfence}. */
     Tag use(Node node, String wantedAction) {
         var tag = new Tag("device").set("name", name).from(resource.origin());
@@ -131,7 +147,7 @@ final class FenceDevice {
         return NewElement.isName(parameter) && !Set.of("name", "agent", "xmlns").contains(parameter);
     }
 
-    Tag definition(Notes notes) {
+    Tag definition(TimeLimits limits, Notes notes) {
         var passed = new LinkedHashMap<String, String>();
         List<String> lost = new ArrayList<>();
         for (String parameter : parameters.namesBesides(CONVERTED)) {
@@ -142,12 +158,8 @@ final class FenceDevice {
                 passed.put(parameter, value);
             }
         }
-        String limit = action.equals("off") ? "pcmk_off_timeout" : "pcmk_reboot_timeout";
-        long seconds = Seconds.parse(parameters.word(limit, "")).orElse(0);
-        if (seconds > 0 && !waitsForDump() && !agent.equals(FencePlugins.BRIDGE)
-                && passed.putIfAbsent("power_timeout", Long.toString(seconds)) == null) {
-            lost.remove(limit);
-        }
+        lost.removeIf(parameter -> delays().contains(parameter) || TimeLimits.isLimit(parameter, parameters));
+        addTimeouts(limits, passed, notes);
         if (!lost.isEmpty()) {
             notes.approximated(resource.origin(), "no counterpart for " + String.join(", ", lost)
                     + "; fenced(8) describes its own retries, time limits and delays");
@@ -167,5 +179,16 @@ final class FenceDevice {
         var tag = new Tag("fencedevice").set("name", name).set("agent", agent).from(resource.origin());
         passed.forEach(tag::set);
         return tag;
+    }
+
+    /** A timeout that the site has given the agent stays. */
+    private void addTimeouts(TimeLimits limits, Map<String, String> passed, Notes notes) {
+        Map<String, Long> longer = limits.longer(parameters, action);
+        List<String> known = longer.keySet().stream().filter(timeout -> limits.isKnownTo(agent, timeout)).toList();
+        known.forEach(timeout -> passed.putIfAbsent(timeout, longer.get(timeout).toString()));
+        if (known.isEmpty() && !longer.isEmpty()) {
+            notes.approximated(resource.origin(), "its time limit of " + Collections.max(longer.values()) + " s is not"
+                    + " kept, because " + agent + " has no such parameter; fenced(8) describes its own limit");
+        }
     }
 }

@@ -26,7 +26,7 @@ final class FenceDevices {
     private final List<FenceDevice> all = new ArrayList<>();
     private final Map<String, FenceDevice> enabled = new HashMap<>();
     private final Set<String> withoutDevice = new HashSet<>();
-    private boolean sbd;
+    private final List<Resource> sbd = new ArrayList<>();
 
     FenceDevices(Cib cib, Nodes nodes, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
         this.cib = cib;
@@ -55,10 +55,8 @@ final class FenceDevices {
         Values parameters = resource.parameters();
         Optional<FencePlugins.Replacement> replacement = FencePlugins.replacement(type, parameters);
         if (FencePlugins.isSbd(type)) {
-            sbd = true;
+            sbd.add(resource);
             withoutDevice.add(resource.id());
-            general.approximated(resource.origin(), "the watchdog replaces sbd, and uses no disk; disable sbd, which"
-                    + " holds the device");
         } else if (FencePlugins.needsNoDevice(type)) {
             withoutDevice.add(resource.id());
             general.approximated(resource.origin(), type + " cannot make sure that a node is off, so its nodes rely on"
@@ -111,7 +109,20 @@ final class FenceDevices {
 
     /** Whether sbd was one of them. */
     boolean hadSbd() {
-        return sbd;
+        return !sbd.isEmpty();
+    }
+
+    /** The first disk that sbd fences through. */
+    Optional<SbdDisk> sbdDisk() {
+        return sbd.stream().filter(one -> FencePlugins.usesSbdDisk(FencePlugins.type(one)) && !one.isStopped())
+                .findFirst().map(SbdDisk::of);
+    }
+
+    /** Says what becomes of sbd's resources, except the one that has become the quorum disk. */
+    void reportSbd(Optional<SbdDisk> converted) {
+        sbd.stream().map(Resource::origin).filter(one -> converted.map(SbdDisk::origin).filter(one::equals).isEmpty())
+                .forEach(one -> notes.about(Fencing.SUBJECT).approximated(one, "the watchdog replaces sbd, and uses no"
+                        + " disk; disable sbd, which holds the device"));
     }
 
     /** Those that can be used, in the order of the CIB. */
@@ -123,11 +134,11 @@ final class FenceDevices {
         return Optional.ofNullable(enabled.get(id));
     }
 
-    Tag tag() {
+    Tag tag(TimeLimits limits) {
         var tag = new Tag("fencedevices");
         for (FenceDevice device : all) {
             Notes own = notes.about(device.resource());
-            tag.add(own.explain(device.definition(own)));
+            tag.add(own.explain(device.definition(limits, own)));
         }
         return tag;
     }

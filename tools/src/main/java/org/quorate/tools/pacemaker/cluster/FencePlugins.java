@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Values;
 
@@ -18,7 +19,8 @@ final class FencePlugins {
     /** Keeps a plugin's parameters apart from those of agents: its {@code port} is no outlet, for example. */
     static final String PREFIX = "plugin_";
 
-    private static final Set<String> SBD = Set.of("external/sbd", "fence_sbd", "fence_watchdog", "watchdog");
+    private static final Set<String> SBD_WITH_DISK = Set.of("external/sbd", "fence_sbd");
+    private static final Set<String> SBD_WITHOUT_DISK = Set.of("fence_watchdog", "watchdog");
     /** They only pretend to fence, ask an administrator, have a node reboot itself, or assist another plugin. */
     private static final Set<String> WITHOUT_DEVICE = Set.of("null", "dummy", "meatware", "suicide", "ssh",
             "external/ssh", "external/stonith-helper", "fence_dummy", "fence_true", "fence_false", "fence_manual");
@@ -67,11 +69,15 @@ final class FencePlugins {
     }
 
     static boolean isSbd(String type) {
-        return SBD.contains(type);
+        return usesSbdDisk(type) || SBD_WITHOUT_DISK.contains(type);
+    }
+
+    static boolean usesSbdDisk(String type) {
+        return SBD_WITH_DISK.contains(type);
     }
 
     static boolean needsNoDevice(String type) {
-        return WITHOUT_DEVICE.contains(type);
+        return WITHOUT_DEVICE.contains(type) || PacemakerRedirect.isAgent(type);
     }
 
     static boolean isFenceAgent(String type) {

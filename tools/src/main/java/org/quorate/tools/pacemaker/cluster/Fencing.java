@@ -164,12 +164,16 @@ final class Fencing {
         return methods.getOrDefault(node.name(), List.of());
     }
 
-    /** The nodes that no device cuts off. Waiting for a crash dump helps only after a crash. */
+    /** The devices of each method that cuts a node off. Waiting for a crash dump helps only after a crash. */
+    List<List<FenceDevice>> switchingMethods(Node node) {
+        return methods(node).stream().map(Method::devices)
+                .filter(used -> !used.stream().allMatch(device -> device.waitsForDump() || device.onlyAssists()))
+                .toList();
+    }
+
+    /** The nodes that no device cuts off. */
     List<String> unfenced() {
-        return nodes.stream().filter(node -> methods(node).stream()
-                .flatMap(method -> method.devices().stream())
-                .allMatch(device -> device.waitsForDump() || device.onlyAssists()))
-                .map(Node::name).toList();
+        return nodes.stream().filter(node -> switchingMethods(node).isEmpty()).map(Node::name).toList();
     }
 
     /** Gives a {@code clusternode} its {@code fence} and {@code unfence}. */

@@ -21,10 +21,11 @@ import org.quorate.tools.pacemaker.output.Tag;
 public final class Nodes {
     /** Many times what Pacemaker supports. Each rule is evaluated for each node. */
     private static final int MOST = 256;
-    private static final int HIGHEST_ID_WITH_ARBITER = 16;
+    private static final int HIGHEST_ID_WITH_QUORUMD = 16;
     private static final Set<String> CONVERTED = Set.of("name", "nodeid", "ring0_addr", "ring1_addr", "quorum_votes");
 
     private final Cib cib;
+    private final String fileKind;
     private final Notes notes;
     private final List<Node> all = new ArrayList<>();
     private final Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -33,6 +34,7 @@ public final class Nodes {
     /** Reads them. */
     public Nodes(Cib cib, Corosync corosync, Notes notes) {
         this.cib = cib;
+        this.fileKind = corosync.kind();
         this.notes = notes;
         var listed = new TreeMap<String, Corosync.Node>(String.CASE_INSENSITIVE_ORDER);
         var byId = new TreeMap<String, String>();
@@ -49,8 +51,8 @@ public final class Nodes {
                             .map(listed::remove)));
         }
         listed.forEach((name, entry) -> {
-            notes.approximated(entry.origin().named(name), "this node is in corosync.conf but not in the CIB; remove"
-                    + " it if the two files are not from the same cluster");
+            notes.approximated(entry.origin().named(name), "this node is in " + fileKind + " but not in the CIB;"
+                    + " remove it if the two files are not from the same cluster");
             add(new Node(entry.origin().named(name), "", Values.NONE, Values.NONE, entry.settings()));
         });
         if (all.isEmpty()) {
@@ -109,9 +111,9 @@ public final class Nodes {
     }
 
     /** Each node gets the places as capacity, besides its own. */
-    Tag tag(Fencing fencing, boolean arbiter, Map<String, Long> places) {
+    Tag tag(Fencing fencing, boolean quorumd, Map<String, Long> places) {
         var tag = new Tag("clusternodes");
-        List<Long> ids = ids(arbiter ? HIGHEST_ID_WITH_ARBITER : Integer.MAX_VALUE);
+        List<Long> ids = ids(quorumd ? HIGHEST_ID_WITH_QUORUMD : Integer.MAX_VALUE);
         for (int i = 0; i < all.size(); i++) {
             Node node = all.get(i);
             var element = new Tag("clusternode").set("name", node.name()).set("nodeid", ids.get(i));
@@ -133,7 +135,7 @@ public final class Nodes {
                 : IntStream.rangeClosed(1, all.size()).asLongStream().boxed().toList();
     }
 
-    private static void links(Node node, Tag element, Notes own) {
+    private void links(Node node, Tag element, Notes own) {
         if (votes(node) != 1) {
             element.set("votes", votes(node));
         }
@@ -145,7 +147,7 @@ public final class Nodes {
                 .ifPresent(address -> element.add(new Tag("altname").set("name", address)));
         List<String> others = node.corosync().namesBesides(CONVERTED);
         if (!others.isEmpty()) {
-            own.ignored(node.origin(), "no counterpart for " + String.join(", ", others) + " of corosync.conf");
+            own.ignored(node.origin(), "no counterpart for " + String.join(", ", others) + " of " + fileKind);
         }
     }
 

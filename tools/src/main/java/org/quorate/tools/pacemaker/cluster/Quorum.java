@@ -15,7 +15,7 @@ final class Quorum {
     private static final String ARBITER = "quorum.device.net.host";
     private static final String TOKEN = "totem.token";
     private static final int LEAST_TOKEN_MS = 1000;
-    private static final int LEAST_TOKEN_WITH_ARBITER_MS = 10_000;
+    private static final int LEAST_TOKEN_WITH_QUORUMD_MS = 10_000;
     private static final int MOST_NODES_WITH_ARBITER = 16;
     private static final Set<String> CONVERTED = Set.of("totem.version", "totem.cluster_name", TOKEN, ARBITER,
             "quorum.provider", "quorum.two_node", "quorum.wait_for_all", "quorum.last_man_standing",
@@ -44,6 +44,11 @@ final class Quorum {
         return arbiter.isPresent();
     }
 
+    /** Whether these are two nodes of one vote each, and no arbiter decides between them. */
+    boolean lacksThirdVote() {
+        return nodes.size() == 2 && arbiter.isEmpty() && nodes.stream().allMatch(node -> Nodes.votes(node) == 1);
+    }
+
     /** Without corosync.conf, two nodes are taken to have had {@code two_node}. */
     boolean ranWithoutMajority() {
         return Set.of("ignore", "freeze").contains(policy()) || settings.get("quorum.device.model").isPresent()
@@ -54,27 +59,33 @@ final class Quorum {
         return cib.properties().word("no-quorum-policy", "stop");
     }
 
-    void addTo(Tag cluster, boolean watchdog) {
+    /**
+     * Adds the sections, and returns whether they have {@code two_node}.
+     *
+     * @param disk whether the caller adds a quorum disk
+     */
+    boolean addTo(Tag cluster, boolean watchdog, boolean disk) {
         // Unicast works in every network, and is what corosync 3 does.
         var cman = new Tag("cman").set("transport", "udpu");
         String policy = policy();
         if (!policy.equals("stop")) {
             notes.approximated(cib.property("no-quorum-policy"), "a node without quorum always stops its services");
         }
-        boolean pair = nodes.size() == 2 && arbiter.isEmpty() && pair(cman, watchdog, policy.equals("ignore"));
+        boolean pair = nodes.size() == 2 && arbiter.isEmpty() && !disk
+                && pair(cman, watchdog, policy.equals("ignore"));
         // In corosync, two_node implies wait_for_all. Before corosync 2, a pair ignored quorum instead.
-        boolean implied = pair
+        boolean implied = (pair || disk)
                 && (corosync.isGiven() ? settings.is("quorum.two_node", false) : !policy.equals("ignore"));
         if (settings.is("quorum.wait_for_all", implied)) {
             cman.set("wait_for_all", 1);
         }
-        if (settings.is("quorum.last_man_standing", false) && !pair) {
+        if (settings.is("quorum.last_man_standing", false) && !pair && !disk) {
             cman.set("last_node_standing", 1);
         }
-        var totem = token();
+        var totem = token(disk || arbiter.isPresent());
         List<String> others = settings.namesBesides(CONVERTED);
         if (!others.isEmpty()) {
-            notes.ignored(corosync.origin(others.getFirst()).named("corosync.conf"),
+            notes.ignored(corosync.origin(others.getFirst()).named(corosync.kind()),
                     "these settings are not converted: " + String.join(", ", others));
         }
         if (arbiter.isEmpty() && settings.get("quorum.device.model").or(() -> settings.get(ARBITER)).isPresent()) {
@@ -87,6 +98,7 @@ final class Quorum {
                     + " and enrol this cluster there");
             cluster.add(notes.explain(new Tag("quorumd").set("arbiter", host)));
         });
+        return pair;
     }
 
     /** Whether either of the two nodes may go on alone. */
@@ -109,9 +121,9 @@ final class Quorum {
         return true;
     }
 
-    private Tag token() {
+    private Tag token(boolean quorumd) {
         var totem = new Tag("totem");
-        int least = arbiter.isPresent() ? LEAST_TOKEN_WITH_ARBITER_MS : LEAST_TOKEN_MS;
+        int least = quorumd ? LEAST_TOKEN_WITH_QUORUMD_MS : LEAST_TOKEN_MS;
         int token = settings.number(TOKEN).orElse(0);
         if (token >= least) {
             totem.set("token", token);
