@@ -60,7 +60,8 @@ public final class BladeCenter implements AutoCloseable {
         try {
             while (true) {
                 Socket caller = acceptor.accept();
-                Thread.ofVirtual().name("caller-" + caller.getPort()).start(() -> serve(caller));
+                Thread.ofVirtual().name("caller-" + caller.getPort()).start(() ->
+                        serve(caller, chassis, user, password));
             }
         } catch (IOException e) {
             if (!acceptor.isClosed()) {
@@ -69,7 +70,8 @@ public final class BladeCenter implements AutoCloseable {
         }
     }
 
-    private void serve(Socket caller) {
+    /** Serves one caller until the session ends, and closes its socket. */
+    public static void serve(Socket caller, Chassis chassis, String user, String password) {
         try (caller) {
             caller.setTcpNoDelay(true);
             Telnet telnet = new Telnet(new BufferedInputStream(caller.getInputStream()),

@@ -7,14 +7,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The chassis as the management module reaches it from within the site: by {@code site.sh}. */
-final class SiteChassis implements Chassis {
+public final class SiteChassis implements Chassis {
     // The module runs on the ground, but in a network of its own; the blades' cables end in that of pid 1.
     private static final List<String> SCRIPT =
             List.of("nsenter", "-t", "1", "-n", "sh", "/run/quorate-site/ground/site.sh");
 
     private final SortedMap<Integer, String> blades;
 
-    SiteChassis(SortedMap<Integer, String> blades) {
+    /** A chassis with the blades of these names, by bay. */
+    public SiteChassis(SortedMap<Integer, String> blades) {
         this.blades = new TreeMap<>(blades);
     }
 
