@@ -38,8 +38,8 @@ jobs:
         part: [seeds, reseeded, model, table-two-1, table-two-2, table-disk-1, table-disk-2, table-three-1,
                table-three-2, table-arbiter-1, table-arbiter-2, table-watchdog-1, table-watchdog-2, tour, verdict,
                predictions, alone, careless-1, careless-2, careless-3, careless-4, dbstorm, storm, rollout, role,
-               hardened, hardened-role, guide, packages, upkeep, dba, walks, drill, postgres, replicated, recipes,
-               votes, qdisk, services, trio, operation, trouble, nodes, bash, agents]
+               hardened, hardened-role, guide, packages, upkeep, dba, walks, drill, boards, devices, postgres,
+               replicated, recipes, votes, qdisk, services, trio, operation, trouble, nodes, bash, agents]
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}

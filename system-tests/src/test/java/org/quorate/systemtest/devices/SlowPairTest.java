@@ -1,0 +1,84 @@
+package org.quorate.systemtest.devices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.devices.imitation.Behaviour;
+import org.quorate.systemtest.devices.imitation.DeviceType;
+import org.quorate.systemtest.devices.imitation.PowerEvent;
+import org.quorate.systemtest.devices.imitation.PowerEvent.Step;
+
+/**
+ * Two nodes with {@code two_node} lose each other, and both still reach the Redfish boards. A board answers at once,
+ * and cuts the power later. The service is on the node with the higher id, which would lose a tie.
+ */
+@Tag("installed")
+class SlowPairTest {
+    @TempDir
+    private Path folder;
+
+    /** Issue 67 of chaos/powerman has measured 6 s for a Redfish board of an HPE Cray EX235a. */
+    @Test
+    void theOwnerSurvivesASplitWithBoardsOfSixSeconds() throws Exception {
+        try (var bench = pair(6)) {
+            assertOwnerSurvivesSplit(bench);
+        }
+    }
+
+    @ParameterizedTest(name = "{0} s")
+    @ValueSource(ints = {0, 15})
+    @Tag("nightly")
+    void theOwnerSurvivesASplitBeforeAndAfterADrillHasMeasuredTheBoards(int seconds) throws Exception {
+        try (var bench = pair(seconds)) {
+            Blade first = bench.machines().machine(1);
+            assertThat(bench.succeeds(first, "check --now -v -t 20")).contains("guess");
+            assertOwnerSurvivesSplit(bench);
+            bench.machines().settle();
+
+            for (Blade node : bench.machines().all()) {
+                bench.succeeds(bench.machines().other(node), "drill --fence --force --node " + Bench.nameOf(node));
+            }
+
+            assertThat(bench.succeeds(first, "check --now -v -t 20")).doesNotContain("guess");
+            assertOwnerSurvivesSplit(bench);
+        }
+    }
+
+    private Bench pair(int seconds) throws Exception {
+        var bench = Bench.boot(folder, DeviceType.REDFISH, "pair-" + seconds);
+        try {
+            bench.devices().behave(Behaviour.PROMPT.withSwitching(Duration.ofSeconds(seconds)));
+            bench.createCluster("");
+            return bench;
+        } catch (RuntimeException | AssertionError failed) {
+            bench.close();
+            throw failed;
+        }
+    }
+
+    private static void assertOwnerSurvivesSplit(Bench bench) {
+        var machines = bench.machines();
+        Blade owner = machines.machine(2);
+        if (!machines.owner().equals(owner)) {
+            bench.succeeds(owner, "service move web " + Bench.nameOf(owner));
+        }
+        var process = machines.process(owner);
+        long since = System.nanoTime();
+
+        bench.split();
+
+        // The loser can give no order after this, and the log already has those that are still to be carried out.
+        bench.awaitStep(Step.OFF, since);
+        assertThat(bench.steps(Step.ORDERED_OFF, since)).map(PowerEvent::bay).containsOnly(1);
+        bench.awaitStep(Step.ON, since);
+        assertThat(bench.steps(Step.OFF, since)).map(PowerEvent::bay).containsExactly(1);
+        assertThat(machines.process(owner)).isPresent().isEqualTo(process);
+    }
+}
