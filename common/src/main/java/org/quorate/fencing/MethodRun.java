@@ -48,7 +48,10 @@ public final class MethodRun {
     private final AgentSequence agents = new AgentSequence();
     /** The keys of {@link #before}, from the moment at which this run begins to switch them. */
     private volatile List<FenceDevice> rebooting = List.of();
+    /** Like {@link #rebooting}, but also where the node is held off. */
+    private volatile List<FenceDevice> ordered = List.of();
     private boolean revivesOutlets;
+    private Set<FenceDevice> revived = Set.of();
 
     /** One call of an agent; an empty action is the configured one. */
     private record Step(int device, Optional<String> action) {}
@@ -93,6 +96,16 @@ public final class MethodRun {
     public MethodRun revivingOutlets() {
         revivesOutlets = true;
         return this;
+    }
+
+    /** From now on a reboot switches these plugs on even if they are off: an earlier order has presumably done that. */
+    public void reviving(Set<FenceDevice> plugs) {
+        revived = Set.copyOf(plugs);
+    }
+
+    /** The plugs that this run may have told their devices to switch off, and would switch on again; for any thread. */
+    public List<FenceDevice> ordered() {
+        return ordered;
     }
 
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
@@ -159,11 +172,13 @@ public final class MethodRun {
         readMetadata();
         for (var device : devices) {
             if (switchesOn(device) && !before.containsKey(device.plug())) {
-                boolean returns = switchedOff.contains(device.plug()) || revivesOutlets && device.switchesOutlet();
+                boolean returns = switchedOff.contains(device.plug()) || revived.contains(device.plug())
+                        || revivesOutlets && device.switchesOutlet();
                 before.put(device.plug(), returns ? State.ON : query(device, QUERY_LIMIT));
             }
         }
-        rebooting = hold ? List.of() : List.copyOf(before.keySet());
+        ordered = List.copyOf(before.keySet());
+        rebooting = hold ? List.of() : ordered;
         var later = new ArrayList<Step>();
         for (var step : steps(later, hold)) {
             var device = devices.get(step.device());

@@ -116,6 +116,13 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
         install(List.of());
     }
 
+    /** node2 rejoins after a fresh start, which settles its failure. */
+    synchronized void rejoin() {
+        secondIsThere = true;
+        victims.clear();
+        install(List.of());
+    }
+
     private void install(List<Departure> left) {
         epoch++;
         tell(new CmanEvent.EpochInstalled(epoch(left)));

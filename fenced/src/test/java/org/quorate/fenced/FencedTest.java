@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
@@ -231,6 +233,30 @@ class FencedTest {
 
         assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
         assertThat(switched()).containsExactly("reboot", "off");
+    }
+
+    @ParameterizedTest(name = "the node rejoins during {0}")
+    @CsvSource({"reboot, reboot reboot off", "status, off off"})
+    void switchesANodeOnOnceIfAnAbandonedOrderMayHaveCutItsPower(String slow, String actions) throws Exception {
+        twoMethods("on", "on");
+        awaitDecision("devices checked");
+        Files.writeString(trace("fence_first"), """
+                [ "${action:-reboot}" = %s ] && mkdir "$0.once" || exit 0
+                exec sleep 300
+                """.formatted(slow), StandardOpenOption.APPEND);
+        cmand.fail();
+        await().atMost(Duration.ofSeconds(10)).until(() -> Files.exists(trace("fence_first.once")));
+        cmand.rejoin();
+        awaitDecision("fencing node node2 stopped");
+        Files.writeString(trace("fence_first.power"), "off");
+
+        cmand.fail();
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+        cmand.rejoin();
+        cmand.fail();
+        assertThat(asked()).isInstanceOf(CmanRequest.ReportFenced.class);
+
+        assertThat(switched()).containsExactly(actions.split(" "));
     }
 
     private void restartHalfwayThroughAReboot(boolean victimReturns) throws Exception {

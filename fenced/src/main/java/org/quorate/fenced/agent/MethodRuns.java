@@ -27,6 +27,7 @@ import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.proof.ProofFiles;
+import org.quorate.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,9 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, Set<FenceDevice>> held = new ConcurrentHashMap<>();
     /** For each node, the last thread that switched it. An "on" must not overtake a later "off". */
     private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
+    /** For each victim, the run that began last, until it has ended or the victim has rejoined. */
+    private final Map<NodeName, MethodRun> againstVictim = new ConcurrentHashMap<>();
+    private final PendingOrders pending = new PendingOrders();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs) {
@@ -73,6 +77,8 @@ public final class MethodRuns implements Closeable {
         if (nodes.arePair()) {
             run.revivingOutlets();
         }
+        run.reviving(pending.plugsOf(what.victim(), Clock.MONOTONIC.now()));
+        againstVictim.put(what.victim(), run);
         var plugs = plugs(what);
         plugs.addAll(handover.take(what.victim(), method.get()));
         var earlier = Optional.ofNullable(switching.get(what.victim()));
@@ -81,6 +87,9 @@ public final class MethodRuns implements Closeable {
             try {
                 await(earlier);
                 var outcome = fence(run, what, plugs);
+                if (outcome.success()) {
+                    pending.forget(what.victim());
+                }
                 if (outcome.leftOff()) {
                     LOG.warn("{} {}", what.victim(), MethodRun.Outcome.LEFT_OFF);
                 }
@@ -93,6 +102,7 @@ public final class MethodRuns implements Closeable {
                 then.accept(new MethodEnded(what.attempt(), false, "interrupted"));
             } finally {
                 running.remove(what.attempt());
+                againstVictim.remove(what.victim(), run);
             }
         });
         switching.put(what.victim(), thread);
@@ -160,8 +170,12 @@ public final class MethodRuns implements Closeable {
         }
     }
 
-    /** What was switched off for one failure says nothing about the next. */
+    /** What was switched off for one failure says nothing about the next. An order that is under way does. */
     public void install(Epoch epoch) {
+        for (var member : epoch.names()) {
+            Optional.ofNullable(againstVictim.remove(member))
+                    .ifPresent(run -> pending.abandon(member, run.ordered(), Clock.MONOTONIC.now()));
+        }
         switchedOff.keySet().retainAll(epoch.victims().stream().map(Victim::name).toList());
         epoch.names().forEach(held::remove);
         handover.forget(epoch.names());
