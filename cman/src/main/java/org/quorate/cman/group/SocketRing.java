@@ -58,6 +58,10 @@ final class SocketRing extends FD_SOCK2 {
     private final Set<Address> reached = ConcurrentHashMap.newKeySet();
     /** Members whose ring port cannot be reached though they live; the log names each once. */
     private final Set<Address> unreachable = ConcurrentHashMap.newKeySet();
+    /** Members of the present view that this node has called failed, because they answer on no TCP port. */
+    private final Set<Address> accused = ConcurrentHashMap.newKeySet();
+    /** The cmand processes that a view has left out after that. */
+    private final Set<Address> removedOnce = ConcurrentHashMap.newKeySet();
     /** Changes the connection to the next member, one change after the other. */
     private final Executor connector =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("ring-connector").factory());
@@ -93,6 +97,8 @@ final class SocketRing extends FD_SOCK2 {
 
     @Override
     protected void handleView(View view) {
+        accused.stream().filter(member -> !view.containsMember(member)).forEach(removedOnce::add);
+        accused.removeAll(removedOnce);
         super.handleView(view);
         var next = Optional.ofNullable(members.getNext(local_addr)).filter(member -> !member.equals(local_addr));
         second.watch(next.map(NameCache::get), () -> next.ifPresent(this::closedOnSecondLink));
@@ -203,6 +209,7 @@ final class SocketRing extends FD_SOCK2 {
             }
             case UNREACHABLE -> {
                 if (hasNoTcp(member, at.getIpAddress())) {
+                    accused.add(member);
                     super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
                 }
                 Thread.sleep(token());
@@ -250,7 +257,12 @@ final class SocketRing extends FD_SOCK2 {
                 ProcessCheck.answersOnAny(address, OTHER_PORTS, token().dividedBy(OTHER_PORTS.size())));
     }
 
-    /** Without the ring's port alone the cluster works, without any TCP it does not: then the path counts as broken. */
+    /**
+     * Without the ring's port alone the cluster works, without any TCP it does not: then the path counts as broken.
+     *
+     * <p>That holds once for each process. A cmand without state merges again within seconds, which calls its fencing
+     * off. If it were removed each time, the dlmds would never get to their own removal, which makes it exit.
+     */
     private boolean hasNoTcp(Address member, InetAddress address) {
         if (!members.contains(member)) {
             return false;
@@ -264,6 +276,14 @@ final class SocketRing extends FD_SOCK2 {
             return false;
         }
         if (!reachesOthersThan(member)) {
+            return false;
+        }
+        if (removedOnce.contains(member)) {
+            if (unreachable.add(member)) {
+                LOG.warn("{} has rejoined, but still answers on no TCP port, and is removed again if its dlmd holds up"
+                        + " the locks; check the firewall for ports {}, {}", address.getHostAddress(),
+                        port + PORTS_ABOVE, OTHER_PORTS);
+            }
             return false;
         }
         // Its heartbeats may have ended meanwhile: then there is no more to say.

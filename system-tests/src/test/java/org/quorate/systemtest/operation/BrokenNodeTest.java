@@ -85,7 +85,7 @@ class BrokenNodeTest {
         machines.sh(broken, "/etc/init.d/ccsd start");
         machines.everywhere(machine -> machines.sh(machine, machine == broken ? "true"
                 : "/etc/init.d/ccsd start && cman_tool join -w"));
-        // With cmand alone the node would have no state, and its return would call the fencing off.
+        // With cmand alone the node holds up no lock, and may stay if it returns before it is fenced.
         machines.sh(broken, "cman_tool join -w && setsid -f /etc/init.d/cman start > /dev/null 2>&1");
         machines.everywhere(machine -> machines.sh(machine, machine == broken ? "true" : START));
         awaitFencedAlone("passes no TCP");
