@@ -304,6 +304,17 @@ class FalseFindingsTest {
     }
 
     @Test
+    void aDiskThatNoOtherNodeCanCompareDoesNotVouchForAScript() {
+        create(service("third", DISK + APP));
+        List.of("probe fs:disk", "status fs:disk", "status script:app")
+                .forEach(call -> world.exitCodes.put(call + " on 3", 0));
+
+        cluster.pass(30);
+
+        assertThat(cluster.starts()).as(cluster::story).containsOnlyOnce("script:app");
+    }
+
+    @Test
     void aProgramIsAdoptedBesideAServiceThatDoesNotExplainIt() {
         boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
         cluster.act(DISABLE, "a", 0);

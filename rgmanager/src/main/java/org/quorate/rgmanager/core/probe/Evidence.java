@@ -81,7 +81,12 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
     }
 
     private boolean isSupported() {
-        return scope.wasVacated()
-                || readings.stream().anyMatch(other -> other.is(State.ACTIVE) && has(other, Credence.FULL));
+        return scope.wasVacated() || readings.stream().anyMatch(other -> other.is(State.ACTIVE)
+                && has(other, Credence.FULL) && !isUncompared(other));
+    }
+
+    /** After a stop of all nodes, one that is alone cannot tell its own disk from the shared one. */
+    private boolean isUncompared(Reading reading) {
+        return reading.identity().isKnown() && identities.match(reading) == Match.UNKNOWN;
     }
 }

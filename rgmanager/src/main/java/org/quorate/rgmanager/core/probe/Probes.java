@@ -49,6 +49,8 @@ public final class Probes {
     private int roundsForStarts;
     /** False only in a rehearsal, which keeps the sightings that it began with, and probes only for an update. */
     private boolean looks = true;
+    /** Whether this manager has been through an agreement. In its first, the others may count it as known already. */
+    private boolean hasAgreed;
 
     public Probes(CoreContext context, Workers workers, AttributeWrites writes) {
         this.context = context;
@@ -164,9 +166,10 @@ public final class Probes {
         rounds.agreed();
         sightings.agreed(complete);
         var newcomers = complete.newcomers(context.self());
-        if (looks && newcomers.contains(context.self())) {
+        if (looks && (!hasAgreed || newcomers.contains(context.self()))) {
             schedule.joined(cleaned::contains);
         }
+        hasAgreed = true;
         cleaned.clear();
     }
 
