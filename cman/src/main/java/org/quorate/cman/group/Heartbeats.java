@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * must let through, so that one which lets only small datagrams pass counts as silent. To neighbours with JGroups' own
  * {@code FD_ALL3} it is one of them.
  *
- * <p>The padding of a beat has its sender's token timeout in milliseconds, then what {@link LinkStatus} says.
+ * <p>The padding of a beat has its sender's token timeout in milliseconds, then what {@link LinkStatus} says. A
+ * {@link Farewell} has the header of a beat, and only the number of a view; older releases ignore it as too small.
  */
 final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */
@@ -56,6 +57,9 @@ final class Heartbeats extends FailureDetection {
     private volatile List<Address> view = List.of();
     /** Is told of each member that falls silent, long before that counts as failure. */
     private volatile Consumer<Address> whenQuiet = member -> { };
+    private final Farewell<Address> farewell = new Farewell<>();
+    /** Is told when the only other member has gone on alone. */
+    private volatile Runnable whenLeft = () -> { };
 
     Heartbeats(Duration token, int nodes, LinkStatus links) {
         this.links = links;
@@ -113,6 +117,10 @@ final class Heartbeats extends FailureDetection {
         whenQuiet = then;
     }
 
+    void whenLeft(Runnable then) {
+        whenLeft = then;
+    }
+
     /** Whether a member has been told to be quiet and has not been heard since. */
     boolean isQuiet(Address member) {
         var silence = silences.get(member);
@@ -131,9 +139,22 @@ final class Heartbeats extends FailureDetection {
     protected void handleViewChange(View next) {
         view = next.getMembers();
         links.follow(others());
-        tokens.follow(view.stream().filter(member -> !member.equals(local_addr)).toList());
+        var peers = view.stream().filter(member -> !member.equals(local_addr)).toList();
+        tokens.follow(peers);
         retune();
+        farewell.viewInstalled(next.getViewId().getId(), peers, this::hasTimedOut, System.nanoTime());
         super.handleViewChange(next);
+        if (farewell.owed().isPresent()) {
+            // Datagrams get lost. After a token timeout, the other has noticed the silence anyway.
+            for (int repeat = 0; repeat < beats; repeat++) {
+                var _ = timer.schedule(this::sayFarewell, repeat * interval, TimeUnit.MILLISECONDS, false);
+            }
+        }
+    }
+
+    private boolean hasTimedOut(Address member) {
+        var silence = silences.get(member);
+        return silence != null && silence.lasts(token().toNanos());
     }
 
     private List<String> others() {
@@ -212,6 +233,14 @@ final class Heartbeats extends FailureDetection {
     }
 
     private void hear(Address sender, Message message, boolean beat) {
+        if (beat && message.getLength() == Long.BYTES) {
+            long left = ByteBuffer.wrap(message.getArray(), message.getOffset(), Long.BYTES).getLong();
+            if (farewell.ends(new Farewell.Word<>(sender, left), System.nanoTime(), token().toNanos())) {
+                LOG.info("{} has gone on without this node", NameCache.get(sender));
+                whenLeft.run();
+            }
+            return;
+        }
         boolean large = message.getLength() >= BEAT_BYTES;
         var silence = silences.get(sender);
         if (silence == null || silence.counts(large, beat)) {
@@ -256,6 +285,21 @@ final class Heartbeats extends FailureDetection {
         down_prot.down(new BytesMessage(null, padding)
                 .setFlag(Message.Flag.OOB, MARK)
                 .setFlag(Message.TransientFlag.DONT_LOOPBACK)
+                .putHeader(id, new HeartbeatHeader()));
+        farewell.beat(System.nanoTime(), token().toNanos());
+    }
+
+    /** Without multicast, a message to all reaches only the members. With it, only multicast may still pass. */
+    private void sayFarewell() {
+        farewell.owed().ifPresent(word -> {
+            sendFarewell(word.member(), word.view());
+            sendFarewell(null, word.view());
+        });
+    }
+
+    private void sendFarewell(Address to, long left) {
+        down_prot.down(new BytesMessage(to, ByteBuffer.allocate(Long.BYTES).putLong(left).array())
+                .setFlag(Message.Flag.OOB).setFlag(Message.TransientFlag.DONT_LOOPBACK)
                 .putHeader(id, new HeartbeatHeader()));
     }
 

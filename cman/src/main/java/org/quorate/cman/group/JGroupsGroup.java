@@ -170,6 +170,7 @@ public final class JGroupsGroup implements GroupTransport {
     public void connect(Consumer<MembershipEvent> eventQueue, Consumer<String> quiet) throws IOException {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class)
                 .whenQuiet(member -> Optional.ofNullable(NameCache.get(member)).ifPresent(quiet));
+        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenLeft(this::leaveView);
         channel.setReceiver(new Receiver() {
             @Override
             public void viewAccepted(View view) {

@@ -54,6 +54,12 @@ public final class GroupMember {
     private Moment mayFound;
     private Moment mayTakeIn = Moment.START;
     private long highest;
+    /** The view of two that this member has left because the other fell silent, and until when it says so. */
+    private Optional<View> left = Optional.empty();
+    private Moment tellsUntil = Moment.START;
+    private Moment tickedAt = Moment.START;
+    /** Until then it ignores a farewell, because it has stood still. */
+    private Moment deafToFarewells = Moment.START;
 
     /** What a heartbeat says. */
     private record Beat(Optional<View> view, String coordinator, SortedSet<String> hears) {}
@@ -81,6 +87,7 @@ public final class GroupMember {
     }
 
     void begin() {
+        tickedAt = now();
         tick();
     }
 
@@ -110,12 +117,30 @@ public final class GroupMember {
     private void tick() {
         var beat = new Beat(view, coordinator(), heardLately());
         group.sendToAll(this, receiver -> receiver.heard(address, beat));
+        noteStandstill();
+        left.filter(_ -> now().isBefore(tellsUntil))
+                .ifPresent(old -> group.sendToAll(this, receiver -> receiver.heardFarewell(old)));
         view.ifPresent(present -> {
             present.members().forEach(this::suspectIfSilent);
             present.members().forEach(this::tellIfQuiet);
         });
         decide();
         process.at(now().plus(group.chance().between(interval.multipliedBy(9).dividedBy(10), interval)), this::tick);
+    }
+
+    private void noteStandstill() {
+        if (tickedAt.plus(group.token().dividedBy(2)).isBefore(now())) {
+            deafToFarewells = now().plus(group.token().multipliedBy(2));
+        }
+        tickedAt = now();
+    }
+
+    /** As in cmand, one of two members follows the other out of their view. */
+    private void heardFarewell(View old) {
+        noteStandstill();
+        if (view.filter(old::is).isPresent() && !now().isBefore(deafToFarewells)) {
+            leaveView();
+        }
     }
 
     private void suspectIfSilent(String member) {
@@ -311,6 +336,9 @@ public final class GroupMember {
     }
 
     private void install(View next) {
+        left = view.filter(old -> old.members().size() == 2 && next.members().size() == 1 && old.members().stream()
+                .anyMatch(one -> !one.equals(address) && heard.containsKey(one) && isSilentFor(one, group.token())));
+        tellsUntil = now().plus(group.token());
         view = Optional.of(next);
         highest = Math.max(highest, next.number());
         suspects.retainAll(next.members());
