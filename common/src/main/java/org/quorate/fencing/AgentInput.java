@@ -24,15 +24,6 @@ import org.quorate.metadata.AgentDescription;
  * @param secrets      the arguments that the agent's metadata describes as credentials
  */
 public record AgentInput(List<Setting> lines, List<String> translations, Set<String> secrets) {
-    /** Shortest time limit: most devices answer within seconds, slow ones in less than two minutes. */
-    static final Duration LEAST_LIMIT = Duration.ofSeconds(120);
-
-    private static final long SLACK_SECONDS = 30;
-
-    /** Pacemaker turns an agent's own timeouts off, so slow devices work there that would fail with the defaults. */
-    private static final List<Setting> PATIENCE =
-            List.of(new Setting("power_timeout", "60"), new Setting("shell_timeout", "20"));
-
     public AgentInput {
         lines = List.copyOf(lines);
         translations = List.copyOf(translations);
@@ -72,13 +63,9 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
         return new AgentInput(List.copyOf(chosen.values()), translations, secrets);
     }
 
-    /** The same with more time to switch, unless cluster.conf sets it or the agent's default is longer. */
-    AgentInput patient(AgentMetadata agent) {
-        var longer = PATIENCE.stream().filter(one -> value(one.name()).isEmpty()).filter(one -> {
-            long usual = seconds(one.name(), agent);
-            return usual > 0 && usual < Long.parseLong(one.value());
-        });
-        return new AgentInput(Stream.concat(lines.stream(), longer).toList(), translations, secrets);
+    /** The same with further arguments at its end. */
+    AgentInput with(List<Setting> more) {
+        return new AgentInput(Stream.concat(lines.stream(), more.stream()).toList(), translations, secrets);
     }
 
     /** A line end inside a value would begin an argument of its own. */
@@ -126,16 +113,8 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
         return Duration.ofSeconds(seconds("delay", agent));
     }
 
-    /** How long the agent may take: what it is told to wait at most, and some more. */
-    Duration limit(AgentMetadata agent) {
-        long seconds = SLACK_SECONDS + seconds("delay", agent) + seconds("timeout", agent)
-                + 2 * seconds("power_wait", agent)
-                + 2 * seconds("power_timeout", agent) + 2 * seconds("login_timeout", agent)
-                + 4 * seconds("shell_timeout", agent);
-        return seconds > LEAST_LIMIT.toSeconds() ? Duration.ofSeconds(seconds) : LEAST_LIMIT;
-    }
-
-    private long seconds(String name, AgentMetadata agent) {
+    /** A time that the agent is told, or else its default; 0 if it has neither. */
+    long seconds(String name, AgentMetadata agent) {
         var text = value(name).orElse(agent.defaults().getOrDefault(name, ""));
         // Longer than four digits is no time that anybody means.
         return text.matches("[0-9]{1,4}") ? Long.parseLong(text) : 0;

@@ -1,23 +1,30 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.system.Shortage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The agents of one run of a method, one after the other. Any thread can freeze or stop them. */
+/** The agents of one run of a method or of a test, one after the other. Any thread can freeze or stop them. */
 final class AgentSequence {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentSequence.class);
+
     /** The agent that was started last. Guarded by this, as are the fields below. */
     private Optional<FenceAgentProcess> running = Optional.empty();
     private boolean frozen;
     private boolean stopped;
 
-    /** Runs an agent to its end. One that cannot begin for a {@link Shortage} is tried again. */
-    FenceAgentProcess.End run(Path program, String input, Duration limit) throws IOException, InterruptedException {
-        return Shortage.outlast(program.toString(), limit, () -> mayBegin()
-                ? begin(FenceAgentProcess.start(program, List.of(), input)).await(limit)
+    /**
+     * Runs an agent to its end. One that cannot begin for a {@link Shortage} is tried again. The reason of a failure
+     * has no passwords.
+     */
+    FenceAgentProcess.End run(AgentCall call) throws IOException, InterruptedException {
+        LOG.debug("input for {}: {}", call.program(), call.input());
+        return Shortage.outlast(call.program().toString(), call.limit(), () -> mayBegin()
+                ? begin(FenceAgentProcess.start(call.program(), List.of(), call.input().text()))
+                        .await(call.limit(), call.input()::withoutSecrets)
                 : new FenceAgentProcess.End(-1, new byte[0], "stopped"));
     }
 

@@ -35,9 +35,9 @@ public record DeviceCheck(State state, String why) {
             }
             var device = new FenceDevice(config.name(), agent, List.of(), config.settings());
             var input = AgentInput.of(device, "", Optional.of("monitor"), metadata);
-            var end = FenceAgentProcess.start(program, List.of(), input.text()).await(StatusCheck.LIMIT);
+            var end = new AgentSequence().run(AgentCall.of(program, input, metadata, Pace.PATIENT));
             return end.success() ? new DeviceCheck(State.ANSWERED, "")
-                    : new DeviceCheck(State.UNKNOWN, agent + ": " + input.withoutSecrets(end.why()));
+                    : new DeviceCheck(State.UNKNOWN, agent + ": " + end.why());
         } catch (IOException unanswered) {
             return new DeviceCheck(State.UNKNOWN, agent + ": " + unanswered.getMessage());
         }

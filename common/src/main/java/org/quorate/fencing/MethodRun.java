@@ -1,7 +1,6 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +51,9 @@ public final class MethodRun {
     private volatile List<FenceDevice> ordered = List.of();
     private boolean revivesOutlets;
     private Set<FenceDevice> revived = Set.of();
+    private final SwitchingClock clock = new SwitchingClock();
+    private boolean onlyIfOff;
+    private Pace pace = Pace.PATIENT;
 
     /** One call of an agent; an empty action is the configured one. */
     private record Step(int device, Optional<String> action) {}
@@ -106,6 +108,27 @@ public final class MethodRun {
     /** The plugs that this run may have told their devices to switch off, and would switch on again; for any thread. */
     public List<FenceDevice> ordered() {
         return ordered;
+    }
+
+    /** From now on it fails unless all devices say "off" first, so that it cannot hit a running node. */
+    public MethodRun onlyIfOff() {
+        onlyIfOff = true;
+        return this;
+    }
+
+    /** From now on the agents have this pace instead of the patient one. */
+    public MethodRun at(Pace wanted) {
+        pace = wanted;
+        return this;
+    }
+
+    /**
+     * After a success: how long it took at most until the node was off; empty if this run says nothing about that.
+     *
+     * @param knownRunning whether the caller knows that the node ran, which not every agent can tell
+     */
+    public Optional<Duration> took(boolean knownRunning) {
+        return clock.took(knownRunning);
     }
 
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
@@ -170,12 +193,9 @@ public final class MethodRun {
             return Outcome.failed(result.detail());
         }
         readMetadata();
-        for (var device : devices) {
-            if (switchesOn(device) && !before.containsKey(device.plug())) {
-                boolean returns = switchedOff.contains(device.plug()) || revived.contains(device.plug())
-                        || revivesOutlets && device.switchesOutlet();
-                before.put(device.plug(), returns ? State.ON : query(device, QUERY_LIMIT));
-            }
+        var found = lookFirst(switchedOff);
+        if (onlyIfOff && found.values().stream().anyMatch(state -> state != State.OFF)) {
+            return Outcome.failed("its device no longer says that the node is off");
         }
         ordered = List.copyOf(before.keySet());
         rebooting = hold ? List.of() : ordered;
@@ -187,6 +207,8 @@ public final class MethodRun {
                 noteSwitchedOff(switchedOff);
                 return Outcome.failed(device.agent() + ": " + end.why());
             }
+            clock.cut(input(step), metadataOf(device), step.action().isEmpty() && actionOf(device).equals("reboot"),
+                    found.getOrDefault(device.plug(), State.UNASKED), end);
             if (end.hintsAtOff()) {
                 before.replace(device.plug(), State.UNKNOWN, State.OFF);
             } else if (end.cutThePower()) {
@@ -200,6 +222,23 @@ public final class MethodRun {
             switchOnAgain(later);
         }
         return new Outcome(true, before.containsValue(State.OFF), "");
+    }
+
+    /** Fills {@link #before}, and returns the state of each plug that a decision of this run rests on. */
+    private Map<FenceDevice, State> lookFirst(Set<FenceDevice> switchedOff) throws InterruptedException {
+        var found = new HashMap<FenceDevice, State>();
+        for (var device : devices) {
+            var plug = device.plug();
+            if ((onlyIfOff || switchesOn(device)) && !found.containsKey(plug)) {
+                found.put(plug, switchedOff.contains(plug) && !onlyIfOff ? State.OFF : query(device, QUERY_LIMIT));
+            }
+            if (switchesOn(device)) {
+                boolean returns = switchedOff.contains(plug) || revived.contains(plug)
+                        || revivesOutlets && device.switchesOutlet();
+                before.putIfAbsent(plug, returns ? State.ON : found.get(plug));
+            }
+        }
+        return found;
     }
 
     /** The steps that fence; those that switch on again are added to {@code later}, whatever their configured order. */
@@ -251,7 +290,7 @@ public final class MethodRun {
 
     /** After a failure: a plug that was on and is off now was switched by this run, so the next may switch it on. */
     private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
-        var asker = unstopped();
+        var asker = unstopped().at(pace);
         for (var plug : before.entrySet()) {
             if (plug.getValue() == State.ON && asker.query(plug.getKey(), QUERY_LIMIT) == State.OFF) {
                 switchedOff.add(plug.getKey());
@@ -266,8 +305,8 @@ public final class MethodRun {
             return State.UNASKED;
         }
         try {
-            var end = run(program.get(), AgentInput.of(device, victim, Optional.of("status"), metadataOf(device)),
-                    limit);
+            var input = AgentInput.of(device, victim, Optional.of("status"), metadataOf(device));
+            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace).within(limit));
             return end.success() ? State.ON : end.hintsAtOff() ? State.OFF : State.UNKNOWN;
         } catch (IOException unstartable) {
             return State.UNKNOWN;
@@ -306,6 +345,11 @@ public final class MethodRun {
         return metadata.getOrDefault(device.agent(), AgentMetadata.NONE);
     }
 
+    private AgentInput input(Step step) {
+        var device = devices.get(step.device());
+        return AgentInput.of(device, victim, step.action(), metadataOf(device));
+    }
+
     private FenceAgentProcess.End call(Step step) throws InterruptedException {
         var device = devices.get(step.device());
         if (device.needsPacemaker()) {
@@ -315,7 +359,7 @@ public final class MethodRun {
         if (program.isEmpty()) {
             return refuse(step, Optional.empty(), Result.FORK, "not found in " + catalogue.places());
         }
-        var input = AgentInput.of(device, victim, step.action(), metadataOf(device));
+        var input = input(step);
         var needed = Optional.ofNullable(unanswered.get(device.agent()))
                 .flatMap(why -> needForMetadata(device, input).map(need -> why + ", so " + need));
         if (needed.isPresent()) {
@@ -323,11 +367,10 @@ public final class MethodRun {
         }
         logSpelling(device, input);
         try {
-            var end = run(program.get(), input.patient(metadataOf(device)), input.limit(metadataOf(device)));
-            var shown = new FenceAgentProcess.End(end.status(), end.output(), input.withoutSecrets(end.why()));
+            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace));
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
-                    end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : shown.why()));
-            return shown;
+                    end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : end.why()));
+            return end;
         } catch (IOException unstartable) {
             return refuse(step, Optional.of(input), Result.FORK, unstartable.getMessage());
         }
@@ -355,12 +398,6 @@ public final class MethodRun {
     private FenceAgentProcess.End refuse(Step step, Optional<AgentInput> input, Result result, String why) {
         each.accept(new DeviceResult(step.device(), devices.get(step.device()).agent(), input, result, why));
         return new FenceAgentProcess.End(-1, new byte[0], why);
-    }
-
-    private FenceAgentProcess.End run(Path program, AgentInput input, Duration limit)
-            throws IOException, InterruptedException {
-        LOG.debug("input for {}: {}", program, input);
-        return agents.run(program, input.text(), limit);
     }
 
     /**

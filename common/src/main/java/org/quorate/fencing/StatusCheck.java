@@ -21,17 +21,16 @@ import org.quorate.config.fence.PacemakerRedirect;
  * it does by default, and cut a healthy node off.
  */
 public final class StatusCheck {
-    /** Longer than any device that is of use takes to say whether it is on. */
-    static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Fencing logs in twice, for the status and for the action, and the action takes as long again. */
-    public static final int QUERIES_PER_FENCING = 3;
+    /** Before its order, fencing logs in twice, for the status and for the action. The third is for the order. */
+    public static final int QUERIES_PER_ORDER = 3;
+    /** The time until an order reaches a device whose query could not be timed. */
+    public static final Duration UNTIMED_ORDER = Duration.ofSeconds(6);
     private static final Pattern PYTHON = Pattern.compile("#!.*python");
     private static final int FIRST_LINE_BYTES = 256;
 
     private final AgentCatalogue catalogue;
     private final String node;
-    private FenceAgentProcess running;
-    private boolean stopped;
+    private final AgentSequence agents = new AgentSequence();
 
     /** What a device says of its node. */
     public enum State {
@@ -48,10 +47,11 @@ public final class StatusCheck {
     /**
      * A device's answer.
      *
-     * @param cutsWithin how long cutting the node off by it is going to take at most, by the time that this took
-     * @param why        one line about a failure, without passwords; empty where the state is known
+     * @param ordersWithin how long fencing would take until the device has its order, by the time that this took. It
+     *                     says nothing of how long the device then needs to switch
+     * @param why          one line about a failure, without passwords; empty where the state is known
      */
-    public record Answer(FenceDevice device, State state, Duration cutsWithin, String why) {
+    public record Answer(FenceDevice device, State state, Duration ordersWithin, String why) {
         /** Whether the device works. */
         public boolean isKnown() {
             return state == State.ON || state == State.OFF;
@@ -122,33 +122,23 @@ public final class StatusCheck {
             throws IOException, InterruptedException {
         var input = AgentInput.of(device, node, Optional.of("status"), metadata);
         long began = System.nanoTime();
-        var end = begin(FenceAgentProcess.start(program, List.of(), input.text())).await(LIMIT);
+        var end = agents.run(AgentCall.of(program, input, metadata, Pace.PATIENT));
         if (!end.success() && !end.isStatusOff()) {
-            return failed(device, State.UNKNOWN, input.withoutSecrets(end.why())
+            return failed(device, State.UNKNOWN, end.why()
                     + (end.hintsAtOff() ? " (not taken for off without the line \"Status: OFF\")" : ""));
         }
-        var needed = Duration.ofNanos(System.nanoTime() - began).multipliedBy(QUERIES_PER_FENCING)
+        var needed = Duration.ofNanos(System.nanoTime() - began).multipliedBy(QUERIES_PER_ORDER)
                 .plus(input.delay(metadata));
         return new Answer(device, end.success() ? State.ON : State.OFF, needed, "");
     }
 
-    private static Answer failed(FenceDevice device, State state, String why) {
-        return new Answer(device, state, Duration.ZERO, device.agent() + ": " + why);
-    }
-
-    private synchronized FenceAgentProcess begin(FenceAgentProcess process) {
-        running = process;
-        if (stopped) {
-            process.stop();
-        }
-        return process;
+    private Answer failed(FenceDevice device, State state, String why) {
+        var delay = AgentInput.of(device, node, Optional.empty(), AgentMetadata.NONE).delay(AgentMetadata.NONE);
+        return new Answer(device, state, UNTIMED_ORDER.plus(delay), device.agent() + ": " + why);
     }
 
     /** Ends it at once with the agent that runs, from any thread. */
-    public synchronized void stop() {
-        stopped = true;
-        if (running != null) {
-            running.stop();
-        }
+    public void stop() {
+        agents.stop();
     }
 }

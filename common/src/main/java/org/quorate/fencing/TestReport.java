@@ -42,9 +42,13 @@ public final class TestReport {
 
     /** Tells this node's fenced, and says whether it has listened. */
     public boolean send(Paths paths, String program) {
+        return tell(paths, program, new InternalRequest.FencingTested(answers()));
+    }
+
+    /** The same for any news of the devices. */
+    public static boolean tell(Paths paths, String program, InternalRequest news) {
         try {
-            return new InternalClient(paths.socket("fenced"), program)
-                    .ask(new InternalRequest.FencingTested(answers()), LIMIT).isPresent();
+            return new InternalClient(paths.socket("fenced"), program).ask(news, LIMIT).isPresent();
         } catch (IOException | RefusedException absent) {
             // Devices are also tested before there is a cluster.
             return false;

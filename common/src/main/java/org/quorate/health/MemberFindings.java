@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,6 +11,7 @@ import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.MissingUnfence;
 
@@ -21,7 +23,7 @@ import org.quorate.wire.internal.MissingUnfence;
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
         List<ClusterStatus.Service> services, List<String> listeningDevices) {
     Stream<HealthProblem> all() {
-        return Stream.of(unchecked(), releases(), untestable(), platforms(), essentials(),
+        return Stream.of(unchecked(), releases(), untestable(), headStarts(), platforms(), essentials(),
                 probes.stream().flatMap(this::obstacles),
                 reports.stream().flatMap(report -> of(report).stream().map(problem -> problem.seenBy(report.node()))))
                 .flatMap(some -> some);
@@ -95,6 +97,26 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                 .filter(device -> !listeningDevices.contains(device.getKey()))
                 .map(device -> ProblemKind.FENCE_DEVICE_UNTESTABLE.ofCluster(device.getKey())
                         .because(device.getValue()).seenBy(member.node())));
+    }
+
+    private Stream<HealthProblem> headStarts() {
+        return probes.stream().flatMap(member -> member.headStarts().stream().flatMap(one -> of(one).stream())
+                .map(problem -> problem.seenBy(member.node())));
+    }
+
+    private static Optional<HealthProblem> of(HeadStart start) {
+        String untimed = "no fencing has timed its method " + start.untimed().stream().map(String::valueOf)
+                .collect(Collectors.joining(" or ")) + " yet";
+        long seconds = Math.ceilDiv(start.millis(), 1000);
+        if (!start.written()) {
+            return Optional.of(ProblemKind.HEAD_START_GUESSED.ofNode(start.peer())
+                    .because(untimed + ", so the second node waits " + seconds + " s"))
+                    .filter(_ -> !start.untimed().isEmpty());
+        }
+        return Optional.of(ProblemKind.HEAD_START_SHORT.ofNode(start.peer()).because("it is " + seconds + " s, and "
+                + Math.ceilDiv(start.neededMillis(), 1000) + " s are safe"
+                + (start.untimed().isEmpty() ? " by the measured times" : " by a guess, as " + untimed)))
+                .filter(_ -> start.millis() < start.neededMillis());
     }
 
     private Stream<HealthProblem> platforms() {

@@ -199,6 +199,12 @@ public enum ProblemKind {
     FENCE_DEVICE_UNTESTABLE(Severity.NOTICE, "Fence device {0} cannot be tested",
             "Only a real fencing shows whether it works. Drain a node and try quorate node fence on it, or use an"
                     + " agent that can be asked for the status."),
+    HEAD_START_GUESSED(Severity.NOTICE, "The head start in a fence race against {0} is a guess",
+            "The guess is safe for devices that switch within 15 s, and slows a failover after a hang. Run quorate"
+                    + " drill --fence, which measures the devices."),
+    HEAD_START_SHORT(Severity.NOTICE, "race_delay may be too short to fence {0} in time",
+            "After a network split, the two nodes could switch each other off. Raise race_delay or remove it, and"
+                    + " measure the devices with quorate drill --fence."),
     SERVICE_UNPROVEN(Severity.NOTICE, "{0} has not run {1} as it is defined now",
             "Only a start shows that the present definition works there. Run quorate drill."),
     FENCING_UNPROVEN(Severity.NOTICE, "Not every way to fence {0} has been tried",

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,34 +89,47 @@ class AgentInputTest {
         assertThat(input.withoutSecrets("login with secret refused")).isEqualTo("login with ... refused");
     }
 
-    @ParameterizedTest(name = "{2}")
+    @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
-        port=1                          | 120 | nothing that takes long
-        port=1 delay=60 power_wait=60   | 250 | waits for 60 and twice 60, then for the default power_timeout twice
-        port=1 power_timeout=99999999   | 120 | no time that anybody means
+        # own                  | action  | pace    | login, power, shell | limit | because
+        port=1                 | reboot  | PATIENT | 60 60 60 | 510 | the limit follows the raised timeouts
+        port=1                 | status  | PATIENT | 60 60 60 | 70  | a query gets as long as under Pacemaker
+        port=1                 | MONITOR | PATIENT | 60 60 60 | 70  | so does a test of the device
+        port=1                 | list    | PATIENT | 60 60 60 | 70  | and a listing
+        login_timeout=90       | status  | PATIENT | 90 60 60 | 106 | cluster.conf lengthens a query
+        power_timeout=5        | off     | PATIENT | 60 5 60  | 400 | cluster.conf also shortens
+        stonith_status_sleep=5 | off     | PATIENT | 60 60 60 | 990 | power_timeout counts polls
+        port=1                 | reboot  | HURRIED | - 60 20  | 120 | a dead device is given up soon
+        port=1                 | status  | HURRIED | - - -    | 70  | and so is its query
+        delay=60 power_wait=60 | off     | HURRIED | - 60 20  | 272 | configured waits are never cut short
+        power_timeout=99999999 | off     | HURRIED | - 99999999 20 | 120 | no time that anybody means
         """)
-    void anAgentMayTake(String own, int seconds, String because) {
-        var input = AgentInput.of(device(own, "ipaddr=h"), "n2", Optional.empty(), blade);
+    void aCallOfTheLibraryGetsItsTimeouts(String own, String action, Pace pace, String told, int limit,
+            String because) {
+        var agent = withDefaults("login_timeout=5 power_timeout=20 shell_timeout=3");
 
-        assertThat(input.limit(blade)).as(because).isEqualTo(Duration.ofSeconds(seconds));
+        var call = AgentCall.of(Path.of("fence_x"),
+                AgentInput.of(device(own, "ip=h"), "n2", Optional.of(action), agent), agent, pace);
+
+        assertThat(Stream.of("login_timeout", "power_timeout", "shell_timeout")
+                .map(name -> call.input().value(name).orElse("-"))).as(because).containsExactly(told.split(" "));
+        assertThat(call.limit()).as(because).isEqualTo(Duration.ofSeconds(limit));
     }
 
-    @ParameterizedTest(name = "{3}")
-    @CsvSource(delimiter = '|', textBlock = """
-        port=1          | 20  | 60 | a short default is raised
-        power_timeout=5 | 20  | 5  | cluster.conf wins
-        port=1          | 150 |    | a long default stays
-        port=1          | 0   |    | so does no limit
-        """)
-    void aDeviceGetsTimeToSwitch(String own, int usual, String told, String because) {
-        var agent = AgentMetadata.parse("""
-                <resource-agent><parameters><parameter name="power_timeout"><content default="%d"/></parameter>
-                </parameters></resource-agent>""".formatted(usual).getBytes(UTF_8)).orElseThrow();
+    @Test
+    void aLongDefaultOrNoLimitOrAnUnknownTimeoutIsLeftAlone() {
+        var agent = withDefaults("power_timeout=150 shell_timeout=0");
+        var input = AgentInput.of(device("port=1", "ip=h"), "n2", Optional.empty(), agent);
 
-        var input = AgentInput.of(device(own, "ip=h"), "n2", Optional.empty(), agent).patient(agent);
+        assertThat(AgentCall.of(Path.of("fence_x"), input, agent, Pace.PATIENT).input()).isEqualTo(input);
+    }
 
-        assertThat(input.value("power_timeout")).as(because).isEqualTo(Optional.ofNullable(told));
-        assertThat(input.value("shell_timeout")).as("this agent has none").isEmpty();
+    private static AgentMetadata withDefaults(String defaults) {
+        return AgentMetadata.parse(settings(defaults).stream()
+                .map(one -> "<parameter name='%s'><content default='%s'/></parameter>".formatted(one.name(),
+                        one.value()))
+                .collect(Collectors.joining("", "<resource-agent><parameters>", "</parameters></resource-agent>"))
+                .getBytes(UTF_8)).orElseThrow();
     }
 
     private static FenceDevice device(String own, String shared) {

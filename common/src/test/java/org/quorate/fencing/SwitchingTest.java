@@ -233,6 +233,42 @@ class SwitchingTest {
         assertThat(check.ask(device("reboot " + plug)).state()).isEqualTo(state);
     }
 
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # configured            | timed | in a drill | because
+          reboot lit            | true  | true       | the device said "on" first
+          reboot dark           | false | false      | a node that was off shows no time of switching
+          reboot lit, reboot dark | false | false    | nor does a supply that was off
+          reboot dark_booting   | true  | true       | the agent has cut the power after all
+          reboot mute           | false | true       | only the drill knows that the node ran
+          off dark              | false | false      | the agent had nothing to do
+        """)
+    void timesOnlyTheSwitchingOfARunningNode(String configured, boolean timed, boolean inDrill, String because)
+            throws Exception {
+        var run = method(configured);
+        run.fence(switchedOff);
+
+        assertThat(run.took(false).isPresent()).as(because).isEqualTo(timed);
+        assertThat(run.took(true).isPresent()).as(because).isEqualTo(inDrill);
+    }
+
+    @Test
+    void anOrderToCycleIsNotTimed() throws Exception {
+        var run = method(List.of(new FenceDevice("dev", "fence_x",
+                List.of(new Setting("plug", "lit"), new Setting("method", "cycle")), List.of())));
+
+        assertThat(run.fence(switchedOff).success()).isTrue();
+        assertThat(run.took(true)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"reboot dark, true", "reboot lit, false", "off lit, false", "'reboot dark, reboot lit', false",
+        "reboot mute, false"})
+    void outOfTurnNoRunningNodeIsSwitched(String configured, boolean success) throws Exception {
+        assertThat(method(configured).onlyIfOff().fence(switchedOff).success()).isEqualTo(success);
+        assertThat(Files.exists(folder.resolve("fence_x.calls"))).isEqualTo(success);
+    }
+
     private MethodRun.Outcome fence(String configured) throws InterruptedException {
         return method(configured).fence(switchedOff);
     }

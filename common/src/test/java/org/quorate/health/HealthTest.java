@@ -271,4 +271,22 @@ class HealthTest {
         assertThat(health.problems()).filteredOn(one -> one.kind().equals(kind)).map(HealthProblem::remedy)
                 .singleElement().asString().contains(remedy);
     }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # head start             | notice             | cause
+        20 s untimed             | head-start-guessed | no fencing has timed its method 1 yet, so the second node waits
+        20 s                     |                    |
+        5 s written              | head-start-short   | it is 5 s, and 20 s are safe by the measured times
+        5 s written and untimed  | head-start-short   | by a guess
+        20 s written and untimed |                    |
+        """)
+    void saysWhetherTheHeadStartOfAPairIsSafe(String start, String kind, String cause) {
+        var health = new Scene("n1 races with " + start).judged();
+
+        assertThat(health.verdict()).isEqualTo("well");
+        assertThat(health.problems()).filteredOn(one -> one.kind().startsWith("head-start"))
+                .hasSize(kind == null ? 0 : 1)
+                .allSatisfy(one -> assertThat(one.kind() + one.cause()).startsWith(kind).contains(cause));
+    }
 }

@@ -30,6 +30,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.Exclusion;
+import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.MissingUnfence;
@@ -116,7 +117,14 @@ final class Scene {
                 after(node + " has the setting ").toList(), "", List.of(),
                 after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList(),
                 after("essential ").map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList(),
-                after(node + " misses the unfencing at ").map(device -> new MissingUnfence("n3", device)).toList());
+                after(node + " misses the unfencing at ").map(device -> new MissingUnfence("n3", device)).toList(),
+                after(node + " races with ").map(Scene::headStart).toList());
+    }
+
+    /** From words such as "5 s written and untimed". It needs 20 s. */
+    private static HeadStart headStart(String words) {
+        return new HeadStart("n2", 1000 * Long.parseLong(words.split(" ")[0]), 20_000, words.contains("written"),
+                words.contains("untimed") ? List.of(1) : List.of());
     }
 
     /** The kind that rgmanager gives a decision with these words. */

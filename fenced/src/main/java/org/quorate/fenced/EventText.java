@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.wire.internal.MethodTime;
 
 /** Describes the fence domain's events for {@code fence_tool dump} and the debug log. */
 final class EventText {
@@ -32,14 +33,15 @@ final class EventText {
             case FenceEvent.FellSilent(var node) -> node + " stopped sending heartbeats";
             case FenceEvent.PowerTold(var attempt, var power) ->
                 "attempt " + attempt + ": power is " + power.name().toLowerCase(Locale.ROOT);
-            case FenceEvent.DevicesChecked(var times) -> "devices checked; estimated fencing times: "
-                    + list(times.entrySet().stream().map(e -> e.getKey() + " " + e.getValue().toMillis() + " ms")
-                            .toList());
+            case FenceEvent.DevicesChecked(var orders) -> "devices checked; estimated times until the order: "
+                    + list(orders.stream().map(EventText::time).toList());
+            case FenceEvent.MethodTimed(var time) -> "time until the node was off: " + time(time);
             case FenceEvent.MethodChecked(var node, _, var power) ->
                 "first fence method of " + node + " checked: power is " + power.name().toLowerCase(Locale.ROOT);
-            case FenceEvent.Recalled(var count, var confirmed) ->
+            case FenceEvent.Recalled(var count, var confirmed, var times) ->
                 "earlier fencings of a peer that this node had not met: " + count
-                        + "; first fence methods that said on: " + list(List.copyOf(confirmed.keySet()));
+                        + "; first fence methods that said on: " + list(List.copyOf(confirmed.keySet()))
+                        + "; timed fencings: " + list(times.stream().map(EventText::time).toList());
             case FenceEvent.OperationAsked(var ask, var node) -> request(ask, "fence_node " + node);
             case FenceEvent.OperationOver(var ask, var success) -> request(ask, "fence_node " + outcome(success));
             case FenceEvent.JoinAsked(var ask) -> request(ask, "join the fence domain");
@@ -48,6 +50,10 @@ final class EventText {
             case FenceEvent.ServicesCounted(var count) -> "services on this node: " + count;
             case FenceEvent.ShutdownAsked _ -> "cmand asks whether this node may leave the cluster";
         };
+    }
+
+    private static String time(MethodTime time) {
+        return time.node() + " " + time.millis() + " ms";
     }
 
     private static String takeover(Takeover takeover) {

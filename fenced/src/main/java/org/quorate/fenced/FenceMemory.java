@@ -10,10 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.FenceEvent.Recalled;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
+import org.quorate.wire.internal.MethodTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +24,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code fenced.memory} holds one number: how often this node has fenced a peer that it had not heard.
  * {@code fenced.devices} has the line {@code format 1}, then a fingerprint and a node's name for each first fence
- * method that said "on" of a member. A file that cannot be understood counts as empty.
+ * method that said "on" of a member. {@code fenced.times} has the line {@code format 1}, then the milliseconds, a
+ * fingerprint and a node's name for each timed fencing, the oldest first. A file that cannot be understood counts as
+ * empty.
  */
 final class FenceMemory {
     private static final Logger LOG = LoggerFactory.getLogger(FenceMemory.class);
@@ -30,23 +34,29 @@ final class FenceMemory {
 
     private final Path count;
     private final Path devices;
+    private final Path times;
     /** The newest text for each file that has yet to be written. */
     private final Map<Path, String> unwritten = new ConcurrentHashMap<>();
 
     FenceMemory(Paths paths) {
         count = paths.stateFolder().resolve("fenced.memory");
         devices = paths.stateFolder().resolve("fenced.devices");
+        times = paths.stateFolder().resolve("fenced.times");
     }
 
     Recalled recall() {
         var number = String.join("", read(count)).strip();
         var confirmed = new TreeMap<NodeName, String>();
-        var lines = read(devices);
-        if (lines.indexOf(FORMAT) == 0) {
-            lines.stream().skip(1).filter(line -> line.matches("\\S+ \\S.*")).map(line -> line.split(" ", 2))
-                    .forEach(words -> confirmed.put(new NodeName(words[1]), words[0]));
-        }
-        return new Recalled(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 0, confirmed);
+        entries(devices, "\\S+ \\S.*").map(line -> line.split(" ", 2))
+                .forEach(words -> confirmed.put(new NodeName(words[1]), words[0]));
+        var measured = entries(times, "[1-9][0-9]{0,8} \\S+ \\S.*").map(line -> line.split(" ", 3))
+                .map(words -> new MethodTime(words[2], words[1], Long.parseLong(words[0]))).toList();
+        return new Recalled(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 0, confirmed, measured);
+    }
+
+    private static Stream<String> entries(Path file, String form) {
+        var lines = read(file);
+        return lines.indexOf(FORMAT) == 0 ? lines.stream().skip(1).filter(line -> line.matches(form)) : Stream.empty();
     }
 
     private static List<String> read(Path file) {
@@ -58,12 +68,17 @@ final class FenceMemory {
         }
     }
 
-    void keep(int times) {
-        write(count, times + "\n");
+    void keep(int cutUnheard) {
+        write(count, cutUnheard + "\n");
     }
 
     void keep(SortedMap<NodeName, String> confirmed) {
         write(devices, confirmed.entrySet().stream().map(one -> one.getValue() + " " + one.getKey() + "\n")
+                .collect(Collectors.joining("", FORMAT + "\n", "")));
+    }
+
+    void keep(List<MethodTime> measured) {
+        write(times, measured.stream().map(one -> one.millis() + " " + one.method() + " " + one.node() + "\n")
                 .collect(Collectors.joining("", FORMAT + "\n", "")));
     }
 

@@ -3,6 +3,7 @@ package org.quorate.fenced;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
@@ -42,6 +43,7 @@ import org.quorate.proof.ProofFiles;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.pulse.Pulse;
 import org.quorate.wire.pulse.PulseQuestion;
 import org.quorate.wire.pulse.WatchedDaemon;
@@ -71,6 +73,8 @@ final class FencedLoop implements Closeable {
     private GroupClient<FenceMessage> cman;
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
+    /** The core's head start after the latest event, for other threads. */
+    private volatile Optional<HeadStart> headStart = Optional.empty();
 
     FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first, Paths paths) {
         var catalogue = AgentCatalogue.of(paths);
@@ -84,7 +88,7 @@ final class FencedLoop implements Closeable {
         this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths));
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
-        this.localRequests = new LocalRequests(loop::tell, decisions, checks,
+        this.localRequests = new LocalRequests(loop::tell, decisions, checks, () -> headStart,
                 () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()));
         nodes.learn(first);
     }
@@ -165,7 +169,9 @@ final class FencedLoop implements Closeable {
         } else if (event instanceof FenceEvent.Settled settled) {
             attempts.forget(settled.name());
         }
-        return domain.on(event, now);
+        var effects = domain.on(event, now);
+        headStart = domain.headStart();
+        return effects;
     }
 
     private void carryOut(FenceEffect effect) {
@@ -174,7 +180,7 @@ final class FencedLoop implements Closeable {
         switch (effect) {
             case RunMethod run -> {
                 checks.giveWay();
-                agents.start(run, loop::tell);
+                agents.start(run, checks.latest(run.victim()), loop::tell);
             }
             case AskPower ask -> {
                 checks.giveWay();
@@ -186,6 +192,7 @@ final class FencedLoop implements Closeable {
             }
             case FenceEffect.LeaveOff(var names) -> agents.leaveOff(names);
             case RememberDevices(var confirmed) -> memory.keep(confirmed);
+            case FenceEffect.RememberTimes(var measured) -> memory.keep(measured);
             case Remember(var times) -> memory.keep(times);
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));

@@ -13,6 +13,7 @@ import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -24,6 +25,7 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private final Consumer<FenceEvent> eventQueue;
     private final LastDecisions decisions;
     private final DeviceChecks checks;
+    private final Supplier<Optional<HeadStart>> headStart;
     private final Supplier<FenceReply.Failures> failures;
     private final AtomicLong lastAsk = new AtomicLong();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
@@ -36,7 +38,8 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
 
     LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, DeviceChecks checks,
-            Supplier<FenceReply.Failures> failures) {
+            Supplier<Optional<HeadStart>> headStart, Supplier<FenceReply.Failures> failures) {
+        this.headStart = headStart;
         this.checks = checks;
         this.eventQueue = eventQueue;
         this.decisions = decisions;
@@ -75,16 +78,23 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
             return;
         }
         switch (request) {
-            case InternalRequest.FenceTestsQuery() ->
-                    session.replyInternal(id, checks.tests());
+            case InternalRequest.FenceTestsQuery() -> replyTests(session, id);
             case InternalRequest.FencingTested(var answers) -> {
                 checks.reported(answers);
-                session.replyInternal(id, checks.tests());
+                replyTests(session, id);
+            }
+            case InternalRequest.FencingTimed(var time) -> {
+                eventQueue.accept(new FenceEvent.MethodTimed(time));
+                replyTests(session, id);
             }
             case InternalRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.replyInternal(id,
                     new InternalReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));
             default -> session.refuse(id, InternalProtocol.UNKNOWN);
         }
+    }
+
+    private void replyTests(Session<FenceReply, Void> session, long id) {
+        session.replyInternal(id, checks.tests(headStart.get().stream().toList()));
     }
 
     private long ask(Session<FenceReply, Void> session, long id) {

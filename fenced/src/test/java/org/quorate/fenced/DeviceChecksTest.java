@@ -41,6 +41,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.internal.DeviceAnswer;
+import org.quorate.wire.internal.MethodTime;
 import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.PassedTest;
 
@@ -85,7 +86,7 @@ class DeviceChecksTest {
             checks.giveWay();
             checks.install(epoch(1));
             assertThat(events.poll(60, TimeUnit.SECONDS)).isInstanceOf(MethodChecked.class);
-            assertThat(((DevicesChecked) events.take()).cutsWithin()).containsOnlyKeys(new NodeName("node2"));
+            assertThat(((DevicesChecked) events.take()).orders()).extracting(MethodTime::node).contains("node2");
 
             checks.install(epoch(1, 2));
             assertThat(events.poll(60, TimeUnit.SECONDS)).as("again when it joins").isInstanceOf(MethodChecked.class);
@@ -118,7 +119,7 @@ class DeviceChecksTest {
             checks.install(epoch(Map.of("fence", 1L), 1, 2));
             await().atMost(Duration.ofSeconds(60)).until(() -> events.poll() instanceof DevicesChecked);
             assertThat(checks.failed()).singleElement().matches(FenceReply.FailedCheck::calledOff);
-            assertThat(checks.tests().passed()).isEmpty();
+            assertThat(checks.tests(List.of()).passed()).isEmpty();
 
             checks.install(epoch(1, 2));
             assertThat(checks.failed()).as("when it starts again").isEmpty();
@@ -149,14 +150,14 @@ class DeviceChecksTest {
             checks.configured();
             assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
 
-            assertThat(checks.tests().notUnfenced()).containsExactly(new MissingUnfence("node2", "san"));
+            assertThat(checks.tests(List.of()).notUnfenced()).containsExactly(new MissingUnfence("node2", "san"));
             assertThat(notes).noneMatch(line -> line.contains("correct the plug")).containsOnlyOnce("fence device san:"
                     + " node2 runs, but is not unfenced, so shared storage may refuse its writes;"
                     + " run fence_node -U on node2");
 
             Files.createFile(paths.at("usr/share/quorate/fence/fence_san.key"));
             await("less than the first retry").atMost(Duration.ofSeconds(30)).until(() -> checks.failed().isEmpty());
-            assertThat(checks.tests().notUnfenced()).isEmpty();
+            assertThat(checks.tests(List.of()).notUnfenced()).isEmpty();
         }
     }
 
@@ -181,9 +182,9 @@ class DeviceChecksTest {
             checks.begin();
             checks.install(epoch(1, 2));
             assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
-            assertThat(checks.tests().testedMillis()).isBetween(1L, System.currentTimeMillis());
-            assertThat(checks.tests().passed())
-                    .containsExactly(new PassedTest("node2", "good", checks.tests().testedMillis()));
+            assertThat(checks.tests(List.of()).testedMillis()).isBetween(1L, System.currentTimeMillis());
+            assertThat(checks.tests(List.of()).passed())
+                    .containsExactly(new PassedTest("node2", "good", checks.tests(List.of()).testedMillis()));
 
             checks.reported(answers(text.replace("port=\"", "port=\"1"), StatusCheck.State.UNKNOWN));
             assertThat(checks.failed()).as("a draft's settings").isEmpty();
@@ -257,7 +258,7 @@ class DeviceChecksTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> client.decisions().stream()
                     .anyMatch(line -> line.contains("fence device absent of node2: fence_absent: not found in")));
             assertThat(client.decisions())
-                    .anyMatch(line -> line.contains("fence device good of node2: ON, can fence it within"))
+                    .anyMatch(line -> line.contains("fence device good of node2: ON, an order takes"))
                     .anyMatch(line -> line.endsWith("fence device broken of node2: fence_broken: exit status 1:"
                             + " not executable: /usr/bin/telnet with ..."))
                     .anyMatch(line -> line.contains("fence device blunt of node2: fence_blunt: does not list"));

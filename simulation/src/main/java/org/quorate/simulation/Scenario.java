@@ -36,6 +36,7 @@ import org.quorate.simulation.invariant.NobodyResumed;
 import org.quorate.simulation.invariant.OneDiskMaster;
 import org.quorate.simulation.invariant.OneQuorum;
 import org.quorate.simulation.invariant.OneResourceOneNode;
+import org.quorate.simulation.invariant.PairSurvives;
 import org.quorate.simulation.lasting.Defect;
 import org.quorate.simulation.lasting.Minority;
 import org.quorate.simulation.lasting.TheOthersGoOn;
@@ -269,7 +270,7 @@ public final class Scenario {
                         (node, service) -> Rgmanager.isReservedEverywhere(site, node, service)))
                 .always(cuts, one, new NoTwoOwners(), new NoTwoHolders(),
                         new FencedBeforeRecovered(ServiceLocks::resourceOf), new FencedByRight(), new AgreedEpochs(),
-                        quorum, claim, new OneDiskMaster(), new NobodyResumed(),
+                        quorum, claim, new OneDiskMaster(), new NobodyResumed(), new PairSurvives(),
                         locks, new FailedStartNeverRuns(), new GroupsHearNoGap(),
                         new ConfirmedValuesLast()).eventually(new AtRest());
     }

@@ -64,6 +64,11 @@ final class ScenarioOptions {
         select(given, Scenario::manual);
     }
 
+    @Option(names = "--pair", description = "Two nodes lose each other, and their devices are slow to switch.")
+    void pair(boolean given) {
+        select(given, PairScenario::of);
+    }
+
     @Option(names = "--shifting", description = "Quorum moves between partitions while fencing fails.")
     void shifting(boolean given) {
         select(given, Scenario::shifting);

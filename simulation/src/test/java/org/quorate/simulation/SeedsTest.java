@@ -21,6 +21,7 @@ class SeedsTest {
             new Seeds("last node standing", 60, Scenario::standing),
             new Seeds("rolling upgrades", 60, Scenario::upgrading),
             new Seeds("manual fencing", 60, Scenario::manual),
+            new Seeds("a pair with slow devices", 200, PairScenario::of),
             new Seeds("live updates", 60, Scenario::updated),
             new Seeds("eleven nodes", 10, Scenario::large),
             new Seeds("shifting quorum", 100, Scenario::shifting),

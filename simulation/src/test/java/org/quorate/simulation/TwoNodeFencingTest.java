@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
@@ -28,6 +29,11 @@ class TwoNodeFencingTest {
         DEVICES_DIE_WITH_THEIR_NODES(site -> List.of(ONE, TWO).forEach(site.fences()::feedByItsNode)),
         DEVICES_FAIL_AT_TIMES(site -> site.fences().failing(300)),
         DEVICES_CUT_LATE(site -> site.fences().cutLate(Duration.ofMillis(600))),
+        DEVICES_SWITCH_SLOWLY(site -> PairScenario.slowDown(site, site.world().chance().branch())),
+        SLOW_DEVICES_FAIL_AT_TIMES(site -> {
+            PairScenario.slowDown(site, site.world().chance().branch());
+            site.fences().failing(300);
+        }),
         ONE_REACHES_NOBODY(site -> site.fences().unreachable(ONE, TWO)),
         TWO_REACHES_NOBODY(site -> site.fences().unreachable(TWO, ONE));
 
@@ -60,6 +66,27 @@ class TwoNodeFencingTest {
             // An agent may fail after it has cut: then the same node is cut off once more.
             assertThat(cuts.stream().map(line -> line.replaceAll(".*of (node.) .*", "$1")).distinct())
                     .as("%s, seed %d: %s", trouble, seed, cuts).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest(name = "{0} s, {1}")
+    @CsvSource({"0, NONE", "6, NONE", "15, NONE", "15, ONLY_ONE_HEARS", "15, ONLY_TWO_HEARS"})
+    void theNodeWithTheServicesSurvivesASplitWithDevicesThatNeed(int seconds, Trouble trouble) {
+        // Both services prefer node2, which would lose a tie.
+        var conf = Simulation.text("two-nodes.conf").replace(" nofailback=\"1\"", "").replace("\"600\"", "\"10000\"")
+                .replace("<service name=\"web\"", "<service name=\"web\" domain=\"second\"");
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS / 4; seed++) {
+            var lines = new ArrayList<String>();
+            Scenario.checked(seed, "", conf).with(site -> {
+                List.of(ONE, TWO).forEach(id -> site.fences().switchWithin(id, Duration.ofSeconds(seconds)));
+                site.strike(MINUTE, () -> {
+                    cut(site);
+                    trouble.change.accept(site);
+                });
+            }).tracedTo(lines::add).run(MINUTE.multipliedBy(2));
+
+            assertThat(lines.stream().filter(line -> line.contains("is cut by"))).as("seed %d", seed).singleElement()
+                    .asString().contains("of node1 is cut by node2");
         }
     }
 

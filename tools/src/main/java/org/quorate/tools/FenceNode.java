@@ -165,12 +165,15 @@ public final class FenceNode {
                 return FenceAction.Result.SUCCESS;
             }
             long began = epoch(cman);
-            var hits = new ArrayList<Integer>();
+            var hits = new ArrayList<FenceAction.Hit>();
             var result = action.fence(methods, hits::add);
             if (!claim.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
                 report(cman, action.node(), began);
             }
-            hits.forEach(hit -> noteProof(action.node(), hit));
+            for (var hit : hits) {
+                action.reportTime(paths, hit, false);
+                noteProof(action.node(), hit.method());
+            }
             return result;
         }
     }

@@ -107,7 +107,7 @@ final class OwnReadiness {
         var found = inspected.orElse(Inspection.NONE).and(report.found());
         var failures = round.result(fenced).map(FenceReply.Failures.class::cast).orElse(FenceReply.Failures.NONE);
         var tested = round.result(tests).map(InternalReply.FenceTests.class::cast)
-                .orElse(new InternalReply.FenceTests(0, Map.of(), List.of(), List.of()));
+                .orElse(new InternalReply.FenceTests(0, Map.of(), List.of(), List.of(), List.of()));
         var overdue = round.result(rgmanager).map(reply -> ((RgReply.Managers) reply).overdue()).orElse(List.of());
         var watchdog = round.result(cmand).map(InternalReply.Watchdog::problem).filter(why -> !why.isEmpty())
                 .map(why -> Obstacle.ofNode(Obstacle.Kind.WATCHDOG, why));
@@ -121,7 +121,8 @@ final class OwnReadiness {
         return new MemberProbes(new NodeReadiness(node, unchecked, Version.NUMBER, "", found.lacks(), found.atBoot(),
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
-                tested.untestable(), platform, boot, proofs, tested.passed(), found.essentials(), tested.notUnfenced());
+                tested.untestable(), platform, boot, proofs, tested.passed(), found.essentials(), tested.notUnfenced(),
+                tested.headStarts());
     }
 
     /** Has this node's fenced test all devices; says why it did not. */

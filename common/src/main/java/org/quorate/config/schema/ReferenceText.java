@@ -16,8 +16,8 @@ final class ReferenceText {
                     + " node. If more than two voters have an even sum, the lowest node id gets one more vote. The last"
                     + " two race as with two_node if their votes are equal. After a power failure, a majority must"
                     + " return, or all other nodes be off. The setting is ignored while a quorum disk has votes."),
-            "fence_daemon", List.of("The device time in the default of race_delay is the one that fenced measured in"
-                    + " its last check of the fence device. Until a check has succeeded, the whole delay is 5 s.",
+            "fence_daemon", List.of("The device time in the default of race_delay is what the slowest fence method"
+                    + " needs to switch a node off. Until a fencing or a drill has measured that, it is about 20 s.",
                     "clean_start is ignored with two_node, and with an expected_votes so low that a minority may"
                     + " start."));
 

@@ -28,7 +28,8 @@ public final class InternalProtocol {
                     .with(FIRST + 10, InternalRequest.ChangeQuery.class)
                     .with(FIRST + 11, InternalRequest.SilencesQuery.class)
                     .with(FIRST + 12, InternalRequest.ValueQuery.class)
-                    .with(FIRST + 13, InternalRequest.SetValue.class),
+                    .with(FIRST + 13, InternalRequest.SetValue.class)
+                    .with(FIRST + 14, InternalRequest.FencingTimed.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
                     .with(FIRST + 1, InternalReply.Probes.class)

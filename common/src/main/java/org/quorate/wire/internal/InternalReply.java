@@ -30,9 +30,9 @@ public sealed interface InternalReply {
         }
     }
 
-    /** When fenced has tested the devices, and which it cannot test, as in {@link MemberProbes}. */
+    /** What fenced knows of the devices, as in {@link MemberProbes}. */
     record FenceTests(long testedMillis, Map<String, String> untestable, List<PassedTest> passed,
-            List<MissingUnfence> notUnfenced) implements InternalReply {}
+            List<MissingUnfence> notUnfenced, List<HeadStart> headStarts) implements InternalReply {}
 
     /** Why a member has not tested the fence devices, by its name; fenced gives its own reason under the empty one. */
     record Untested(Map<String, String> why) implements InternalReply {}

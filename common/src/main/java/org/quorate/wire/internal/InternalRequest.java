@@ -38,6 +38,9 @@ public sealed interface InternalRequest {
         }
     }
 
+    /** Tells fenced how long another program took to switch a node off, and is answered like a test. */
+    record FencingTimed(MethodTime time) implements InternalRequest {}
+
     /**
      * Asks ccsd for {@link InternalReply.DraftTests}: the local one for all members, another node's for its own.
      *

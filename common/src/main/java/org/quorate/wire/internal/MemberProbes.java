@@ -15,10 +15,12 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param passedTests       its latest tests of fence devices, if they have passed
  * @param essentials        the resources that name what a node lives on, by service
  * @param notUnfenced       those of its failed checks of fence devices that unfencing would end
+ * @param headStarts        one if its next failure may start a fence race, else none
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
-        List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced) {
+        List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
+        List<HeadStart> headStarts) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -31,13 +33,14 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         passedTests = passedTests == null ? List.of() : passedTests;
         essentials = essentials == null ? List.of() : essentials;
         notUnfenced = notUnfenced == null ? List.of() : notUnfenced;
+        headStarts = headStarts == null ? List.of() : headStarts;
     }
 
     /** A member that has not told its proofs. */
     public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
             Map<String, String> untestable, List<String> platform) {
         this(readiness, obstacles, fenceTestedMillis, untestable, platform, "", List.of(), List.of(), List.of(),
-                List.of());
+                List.of(), List.of());
     }
 
     /** A member of which no more is known, because it does not answer. */
@@ -53,6 +56,6 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
         return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
-                essentials, notUnfenced);
+                essentials, notUnfenced, headStarts);
     }
 }

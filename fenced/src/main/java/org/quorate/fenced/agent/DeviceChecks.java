@@ -40,7 +40,9 @@ import org.quorate.fencing.TestReport;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DeviceAnswer;
+import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.MethodTime;
 import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.PassedTest;
 import org.slf4j.Logger;
@@ -62,6 +64,8 @@ public final class DeviceChecks implements Closeable {
     private static final Duration ONCE_MORE_AFTER = Duration.ofSeconds(5);
     /** Between two questions whether a member has been unfenced. Nobody tells the other nodes of that. */
     private static final Duration UNFENCING_POLL = Duration.ofSeconds(5);
+    /** A device that is busy says so sooner than this. A second try of one that timed out only delays the report. */
+    private static final Duration REFUSES_WITHIN = Duration.ofSeconds(30);
 
     private static final String GIVES_WAY = "the devices are needed to fence a node";
     private static final String NOT_IN_DOMAIN = "it is not in the fence domain";
@@ -74,8 +78,8 @@ public final class DeviceChecks implements Closeable {
     private final AtomicReference<Thread> running = new AtomicReference<>();
     /** The last line about each subject, so that it is logged once. */
     private final Map<String, String> said = new ConcurrentHashMap<>();
-    /** How long fencing each node would take, for those whose first method answered at its last check. */
-    private final Map<NodeName, Duration> cutsWithin = new ConcurrentHashMap<>();
+    /** For each other node, how long each of its methods would take until the order, by its latest check. */
+    private final Map<String, List<MethodTime>> orders = new ConcurrentSkipListMap<>();
     private final FailedChecks failed = new FailedChecks();
     /** For each other node, the answers of its latest check. */
     private final Map<String, List<Answer>> latest = new ConcurrentSkipListMap<>();
@@ -161,7 +165,7 @@ public final class DeviceChecks implements Closeable {
     }
 
     /** When the devices were tested, which have passed, and which cannot be tested. */
-    public InternalReply.FenceTests tests() {
+    public InternalReply.FenceTests tests(List<HeadStart> headStarts) {
         var untestable = new TreeMap<String, String>();
         var passed = new ArrayList<PassedTest>();
         latest.forEach((node, answers) -> answers.forEach(answer -> {
@@ -173,7 +177,13 @@ public final class DeviceChecks implements Closeable {
             }
         }));
         return new InternalReply.FenceTests(plan.testedMillis(), untestable, passed, failed.notUnfenced().stream()
-                .map(one -> new MissingUnfence(one.check().node(), one.check().device())).distinct().toList());
+                .map(one -> new MissingUnfence(one.check().node(), one.check().device())).distinct().toList(),
+                headStarts);
+    }
+
+    /** The answers of a node's latest check; none if it has had none. */
+    public List<Answer> latest(NodeName node) {
+        return latest.getOrDefault(node.name(), List.of());
     }
 
     private void demandFailed() {
@@ -279,7 +289,7 @@ public final class DeviceChecks implements Closeable {
         var names = cluster.nodeNames();
         failed.retain(names);
         latest.keySet().retainAll(names);
-        cutsWithin.keySet().removeIf(node -> !names.contains(node.name()));
+        orders.keySet().retainAll(names);
         for (var next = plan.next(); next.isPresent(); next = plan.next()) {
             check(next.get());
             plan.done(next.get(), System.currentTimeMillis());
@@ -289,7 +299,7 @@ public final class DeviceChecks implements Closeable {
                 checkOwn(node);
             }
         }
-        then.accept(new DevicesChecked(new TreeMap<>(cutsWithin)));
+        then.accept(new DevicesChecked(orders.values().stream().flatMap(List::stream).toList()));
         var findings = FenceFindings.faults(cluster, catalogue::metadataIfInstalled).stream().map(Problem::toString)
                 .toList();
         faults = findings;
@@ -320,6 +330,7 @@ public final class DeviceChecks implements Closeable {
         // A node that joins meanwhile may have been off when its device was asked. It gets another check.
         var presenceBefore = presenceOf(node.name());
         var all = new ArrayList<Answer>();
+        var times = new ArrayList<MethodTime>();
         for (int level = 1; level <= node.methods().size(); level++) {
             var method = node.methods().get(level - 1);
             var answers = ask(node, method);
@@ -328,8 +339,9 @@ public final class DeviceChecks implements Closeable {
             }
             if (level == 1) {
                 then.accept(new MethodChecked(name, method.fingerprint(), MethodRuns.powerOf(answers)));
-                measure(name, answers);
             }
+            times.add(new MethodTime(node.name(), method.fingerprint(),
+                    answers.stream().mapToLong(answer -> answer.ordersWithin().toMillis()).sum()));
             all.addAll(answers);
         }
         var presence = Collections.min(List.of(presenceBefore, presenceOf(node.name())));
@@ -338,6 +350,7 @@ public final class DeviceChecks implements Closeable {
         }
         failed.keep(node, all, true, presence);
         latest.put(node.name(), List.copyOf(all));
+        orders.put(node.name(), List.copyOf(times));
     }
 
     /** The devices that failed their latest check, by node. */
@@ -352,25 +365,18 @@ public final class DeviceChecks implements Closeable {
 
     /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
     private List<Answer> ask(NodeConfig node, FenceMethod method) throws InterruptedException {
+        var began = Clock.MONOTONIC.now();
         var answers = new StatusCheck(catalogue, node.name()).ask(method);
         var presence = presenceOf(node.name());
         boolean suspect = answers.stream().map(one -> OffVerdict.of(one, answers, node, presence))
                 .anyMatch(verdict -> verdict.isFault() || verdict == OffVerdict.OUTVOTED);
         // On request the members take turns, and somebody waits.
-        boolean mayBeBusy = awaited.get().isDone();
+        boolean mayBeBusy = awaited.get().isDone() && Clock.MONOTONIC.now().isBefore(began.plus(REFUSES_WITHIN));
         if (suspect || mayBeBusy && answers.stream().anyMatch(one -> one.state() == State.UNKNOWN)) {
             Thread.sleep(ONCE_MORE_AFTER);
             return new StatusCheck(catalogue, node.name()).ask(method);
         }
         return answers;
-    }
-
-    private void measure(NodeName node, List<Answer> answers) {
-        if (!answers.isEmpty() && answers.stream().allMatch(Answer::isKnown)) {
-            cutsWithin.put(node, answers.stream().map(Answer::cutsWithin).reduce(Duration.ZERO, Duration::plus));
-        } else {
-            cutsWithin.remove(node);
-        }
     }
 
     private void sayCalledOff(NodeConfig node, List<Answer> answers, Presence presence) {
@@ -399,7 +405,7 @@ public final class DeviceChecks implements Closeable {
     private void say(NodeConfig node, int level, Answer answer) {
         var device = answer.device().name();
         notes.accept("fence device " + device + " of " + node.name() + ": "
-                + (answer.isKnown() ? answer.state() + ", can fence it within " + answer.cutsWithin().toMillis() + " ms"
+                + (answer.isKnown() ? answer.state() + ", an order takes " + answer.ordersWithin().toMillis() + " ms"
                         : answer.why()));
         var before = said.put(node.name() + " " + level + " " + device, answer.why());
         if (answer.why().equals(before)) {

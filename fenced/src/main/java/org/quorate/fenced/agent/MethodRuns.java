@@ -18,6 +18,7 @@ import org.quorate.config.fence.FenceMethod;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
 import org.quorate.fenced.core.state.FenceEffect.Weight;
+import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
 import org.quorate.fenced.core.state.FenceEvent.PowerTold;
 import org.quorate.fenced.core.state.Power;
@@ -28,6 +29,7 @@ import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.proof.ProofFiles;
 import org.quorate.time.Clock;
+import org.quorate.wire.internal.MethodTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +48,7 @@ public final class MethodRuns implements Closeable {
     private final PlugHandover handover;
     private final ProofFiles proofs;
     private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
-    private final Map<Long, StatusCheck> asking = new ConcurrentHashMap<>();
+    private final Map<AskPower, StatusCheck> asking = new ConcurrentHashMap<>();
     /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
     private final Map<NodeName, Set<FenceDevice>> switchedOff = new ConcurrentHashMap<>();
     /** For each node, the plugs that are held off until a takeover ends. */
@@ -65,19 +67,31 @@ public final class MethodRuns implements Closeable {
         this.handover = handover;
     }
 
-    /** Starts a method; {@code then} is told its end by another thread. */
-    public void start(RunMethod what, Consumer<MethodEnded> then) {
-        var method = method(what);
+    /**
+     * Starts a method; {@code then} is told its end and its time by another thread.
+     *
+     * @param tested the answers of the victim's latest routine test
+     */
+    public void start(RunMethod what, List<StatusCheck.Answer> tested, Consumer<FenceEvent> then) {
+        var methods = nodes.methods(what.victim().name());
+        var method = methods.stream().skip(what.level() - 1L).findFirst();
         if (method.isEmpty()) {
             then.accept(new MethodEnded(what.attempt(), false, "cluster.conf does not have it any more"));
             return;
         }
-        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result));
+        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result))
+                .at(Paces.of(methods, what.level(), what.round(), tested));
+        if (what.ifOff()) {
+            run.onlyIfOff();
+        }
         // In a larger cluster, a node may be kept off on purpose after an override, and no single one is vital.
         if (nodes.arePair()) {
             run.revivingOutlets();
         }
-        run.reviving(pending.plugsOf(what.victim(), Clock.MONOTONIC.now()));
+        var ordered = pending.plugsOf(what.victim(), Clock.MONOTONIC.now());
+        run.reviving(ordered);
+        // An earlier order may still be at work, and would make the device seem fast.
+        boolean timed = what.round() == 1 && ordered.isEmpty();
         againstVictim.put(what.victim(), run);
         var plugs = plugs(what);
         plugs.addAll(handover.take(what.victim(), method.get()));
@@ -86,6 +100,7 @@ public final class MethodRuns implements Closeable {
         var thread = Thread.ofVirtual().name("fence-" + what.victim() + "-" + what.level()).start(() -> {
             try {
                 await(earlier);
+                endQueries(what.victim());
                 var outcome = fence(run, what, plugs);
                 if (outcome.success()) {
                     pending.forget(what.victim());
@@ -95,6 +110,8 @@ public final class MethodRuns implements Closeable {
                 }
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
                 if (outcome.success() && !outcome.leftOff()) {
+                    run.took(false).filter(_ -> timed).ifPresent(took -> then.accept(new FenceEvent.MethodTimed(
+                            new MethodTime(what.victim().name(), method.get().fingerprint(), took.toMillis()))));
                     noteProof(what, method.get());
                 }
             } catch (InterruptedException never) {
@@ -106,6 +123,12 @@ public final class MethodRuns implements Closeable {
             }
         });
         switching.put(what.victim(), thread);
+    }
+
+    /** A slow query would still hold the only login of the device, and its answer is of no use any more. */
+    private void endQueries(NodeName victim) {
+        asking.entrySet().stream().filter(one -> one.getKey().victim().equals(victim))
+                .forEach(one -> one.getValue().stop());
     }
 
     /** In a thread of its own, since the next switching of the node must not wait for a disk. */
@@ -181,15 +204,10 @@ public final class MethodRuns implements Closeable {
         handover.forget(epoch.names());
     }
 
-    private Optional<FenceMethod> method(RunMethod what) {
-        var methods = nodes.methods(what.victim().name());
-        return what.level() <= methods.size() ? Optional.of(methods.get(what.level() - 1)) : Optional.empty();
-    }
-
     /** Asks a node's first method whether it is off; {@code then} is told by another thread. */
     public void ask(AskPower what, Consumer<PowerTold> then) {
         var check = new StatusCheck(catalogue, what.victim().name());
-        asking.put(what.attempt(), check);
+        asking.put(what, check);
         Thread.ofVirtual().name("ask-power-" + what.victim()).start(() -> {
             var power = Power.UNKNOWN;
             try {
@@ -197,7 +215,7 @@ public final class MethodRuns implements Closeable {
             } catch (InterruptedException never) {
                 Thread.currentThread().interrupt();
             } finally {
-                asking.remove(what.attempt());
+                asking.remove(what);
                 then.accept(new PowerTold(what.attempt(), power));
             }
         });

@@ -3,6 +3,7 @@ package org.quorate.fenced.core;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
@@ -32,6 +33,7 @@ import org.quorate.fenced.core.state.FenceEvent.JoinAsked;
 import org.quorate.fenced.core.state.FenceEvent.LeaveAsked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
+import org.quorate.fenced.core.state.FenceEvent.MethodTimed;
 import org.quorate.fenced.core.state.FenceEvent.OperationAsked;
 import org.quorate.fenced.core.state.FenceEvent.OperationOver;
 import org.quorate.fenced.core.state.FenceEvent.PolicyRead;
@@ -52,6 +54,7 @@ import org.quorate.fenced.core.state.FenceMessage.Services;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.HeadStart;
 
 /** Decides which victim is cut off, when, by whom and by which method. One thread owns it; nothing in it blocks. */
 public final class FenceDomain {
@@ -66,7 +69,10 @@ public final class FenceDomain {
     private final ManualFencing manual;
     private final Overrides overrides = new Overrides();
     private final HangDetector hangDetector = new HangDetector();
+    private final FencingTimes times = new FencingTimes();
     private final Race race;
+    /** How long this node needs to switch its rival off, as the others were last told. */
+    private Duration toldNeed = Duration.ZERO;
     /** The current policy and epoch, less the victims settled since; the epoch number never decreases. */
     private DomainView view;
     /** When the present epoch began here. */
@@ -85,7 +91,7 @@ public final class FenceDomain {
         heardNodes = new HeardNodes(self);
         victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed, heldNodes);
         manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
-        race = new Race(self);
+        race = new Race(self, times);
     }
 
     private long nextAttempt() {
@@ -110,9 +116,11 @@ public final class FenceDomain {
                     victims.powerTold(view, attempt, power, now, todo);
                 }
             }
-            case DevicesChecked(var cutsWithin) -> measured(cutsWithin, todo);
+            case DevicesChecked(var orders) -> times.checked(orders);
+            case MethodTimed(var time) -> times.timed(view.policy(), time, todo);
             case MethodChecked check -> confirmed.checked(view, check, todo);
-            case Recalled(var cutUnheard, var devices) -> {
+            case Recalled(var cutUnheard, var devices, var measured) -> {
+                times.recalled(measured);
                 heardNodes.recalled(cutUnheard);
                 confirmed.recalled(devices);
             }
@@ -125,6 +133,9 @@ public final class FenceDomain {
             case DomainAsked(var ask) -> describe(ask, todo);
             case ServicesCounted(var count) -> count(count, todo);
             case ShutdownAsked(var attempt) -> todo.add(new AnswerShutdown(attempt, !view.inDomain()));
+        }
+        if (view.inDomain() && view.mayRace() && !race.needed(view.policy()).equals(toldNeed)) {
+            sayPresent(todo);
         }
         if (hangDetector.isDue(view, now)) {
             sayPresent(todo);
@@ -169,16 +180,15 @@ public final class FenceDomain {
     private void sayPresent(List<FenceEffect> todo) {
         var operations = new ArrayList<Operation>(victims.operations());
         operations.addAll(manual.operations());
-        todo.add(new Say(new Present(race.count(), race.revision(), operations, history.toTell(),
-                race.slowest().toMillis())));
+        toldNeed = race.needed(view.policy());
+        todo.add(new Say(new Present(race.count(), race.revision(), operations, history.toTell(), toldNeed.toMillis(),
+                true)));
     }
 
-    private void measured(SortedMap<NodeName, Duration> cutsWithin, List<FenceEffect> todo) {
-        var byId = new TreeMap<NodeId, Duration>();
-        cutsWithin.forEach((name, needed) -> view.node(name).ifPresent(id -> byId.put(id, needed)));
-        if (race.measured(byId) && view.inDomain() && view.mayRace()) {
-            sayPresent(todo);
-        }
+    /** The head start in the race that the loss of the other member would start; empty if there would be none. */
+    public Optional<HeadStart> headStart() {
+        return view.inDomain() && view.mayRace() && view.epoch().members().size() == 2 ? race.headStart(view.policy())
+                : Optional.empty();
     }
 
     private static Reason delayReason(Epoch previous, Epoch epoch) {
@@ -246,7 +256,7 @@ public final class FenceDomain {
             }
         }
         present.history().forEach(history::learn);
-        race.heardSpeed(from, Duration.ofMillis(Math.max(0, present.cutsMillis())));
+        race.heardSpeed(from, present);
         hearServices(from, present.services(), present.revision(), todo);
         if (from.equals(view.self())) {
             hangDetector.ownWordCame(from).forEach(hanging -> {

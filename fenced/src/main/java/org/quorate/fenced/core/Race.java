@@ -1,14 +1,19 @@
 package org.quorate.fenced.core;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.fenced.core.state.FenceMessage.Present;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.fencing.StatusCheck;
+import org.quorate.wire.internal.HeadStart;
 
 /**
  * Which of two nodes that lost each other goes first: the one that runs more services, then the lower id.
@@ -19,20 +24,19 @@ import org.quorate.fenced.core.state.Reason;
  * the other heard, no two of the four moments that are possible then are the same.
  */
 final class Race {
-    /** How far apart the moments are where nobody knows how fast the fence devices are. */
-    static final Duration USUAL = Duration.ofSeconds(5);
     /** What may come between a decision and the agent's first word to the device. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
+    /** Lets a backup method follow in the same slot if the first one fails at once. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final NodeId self;
+    private final FencingTimes times;
     /** How many services run on the other nodes, as last heard. */
     private final SortedMap<NodeId, Integer> others = new TreeMap<>();
-    /** How long others need to cut this node off, the longest that each has told since it joined. */
+    /** How long the others need to switch this node off, as last heard. */
     private final SortedMap<NodeId, Duration> cutUsWithin = new TreeMap<>();
-    /** How long this node needs to cut others off, as measured; none for those whose device cannot be asked. */
-    private SortedMap<NodeId, Duration> weCutWithin = new TreeMap<>();
     /** The other member of the last epoch that had others; empty if it had several. */
-    private Optional<NodeId> rival = Optional.empty();
+    private Optional<Member> rival = Optional.empty();
     /** The number of services running here, as rgmanager last reported it. */
     private int count;
     /** Grows by one with each change of {@link #count}. */
@@ -42,23 +46,13 @@ final class Race {
     /** The highest count that the other node may believe; at least {@link #count}. */
     private int highestUnconfirmed;
 
-    /**
-     * When to act.
-     *
-     * @param later  how long to wait for the other to act
-     * @param why    the reason if that is more than nothing
-     * @param slot   how long each of the two then has for itself, in turns; zero where nobody else acts
-     */
-    record Turn(Duration later, Optional<Reason> why, Duration slot) {
-        static final Turn FIRST = new Turn(Duration.ZERO, Optional.empty(), Duration.ZERO);
-    }
-
-    Race(NodeId self) {
+    Race(NodeId self, FencingTimes times) {
         this.self = self;
+        this.times = times;
     }
 
     void install(Epoch epoch) {
-        var peers = epoch.members().stream().map(Member::id).filter(id -> !id.equals(self)).toList();
+        var peers = epoch.members().stream().filter(member -> !member.id().equals(self)).toList();
         if (!peers.isEmpty()) {
             rival = peers.size() == 1 ? Optional.of(peers.getFirst()) : Optional.empty();
         }
@@ -69,7 +63,7 @@ final class Race {
      * race would switch them off and never on again.
      */
     NodeId rivalFor(NodeId victim, Epoch epoch) {
-        return rival.filter(epoch::isVictim).orElse(victim);
+        return rival.map(Member::id).filter(epoch::isVictim).orElse(victim);
     }
 
     int count() {
@@ -97,23 +91,30 @@ final class Race {
         others.put(from, services);
     }
 
-    /** It would need so long to cut this node off; zero: it does not know. */
-    void heardSpeed(NodeId from, Duration needed) {
-        if (!needed.isZero()) {
-            cutUsWithin.merge(from, needed, (one, other) -> one.compareTo(other) > 0 ? one : other);
-        }
+    /** Another node has told how long it needs to switch this one off. */
+    void heardSpeed(NodeId from, Present present) {
+        var told = Duration.ofMillis(Math.max(0, present.cutsMillis()));
+        cutUsWithin.put(from, present.switching() ? told : guess(told));
     }
 
-    /** This node's fence devices were asked; false when the others need not hear of it. */
-    boolean measured(SortedMap<NodeId, Duration> needed) {
-        var before = slowest();
-        weCutWithin = new TreeMap<>(needed);
-        return !slowest().equals(before);
+    private static Duration guess(Duration untilOrder) {
+        return (untilOrder.isZero() ? StatusCheck.UNTIMED_ORDER : untilOrder).plus(FencingTimes.GUESS);
     }
 
-    /** What this node would need for the slowest. */
-    Duration slowest() {
-        return weCutWithin.values().stream().max(Duration::compareTo).orElse(Duration.ZERO);
+    /** How long this node needs to switch its rival off. Among more than two members, that is a guess. */
+    Duration needed(FencePolicy policy) {
+        return rivalIn(policy).map(times::untilOff).orElseGet(() -> guess(Duration.ZERO));
+    }
+
+    private Optional<FencePolicy.Node> rivalIn(FencePolicy policy) {
+        return rival.flatMap(member -> policy.node(member.name()));
+    }
+
+    /** The head start against the rival; empty if this node has no method that switches it. */
+    Optional<HeadStart> headStart(FencePolicy policy) {
+        return rivalIn(policy).filter(node -> !node.switching().isEmpty()).map(node -> new HeadStart(
+                node.name().name(), against(node.id(), policy).slot().toMillis(),
+                covering(needed(policy), policy).toMillis(), policy.raceDelay().isPresent(), times.untimed(node)));
     }
 
     /** Whatever ran there runs no more. */
@@ -135,35 +136,35 @@ final class Race {
         if (policy.raceDelay().isPresent()) {
             return against(other, policy.raceDelay().get());
         }
-        var apart = apart(other, policy.noticing());
-        return turn(other, apart, apart, apart.multipliedBy(isLower(other) ? 2 : 3));
+        // The same two numbers as the other has, so that the slots are equally long on both nodes.
+        var needed = Collections.max(List.of(needed(policy), cutUsWithin.getOrDefault(other, guess(Duration.ZERO))));
+        var grace = policy.nodes().stream().anyMatch(node -> node.switching().size() > 1) ? GRACE : Duration.ZERO;
+        var slot = covering(needed, policy).plus(grace);
+        // A node that is off gives no order. One that is wrongly called off still gets the time to give its own.
+        var ifOff = rivalIn(policy).map(node -> covering(times.untilOrder(node.name(), node.firstMethod()), policy));
+        return turn(other, slot, slot.multipliedBy(isLower(other) ? 2 : 3), ifOff.orElse(slot), grace);
     }
 
-    /** The same with a written delay. */
+    /** The same with a written delay, which holds even after "off", and never keeps one method from the next. */
     Turn against(NodeId other, Duration raceDelay) {
-        return turn(other, raceDelay, raceDelay,
-                isLower(other) ? raceDelay.dividedBy(2) : raceDelay.multipliedBy(3).dividedBy(4));
+        return turn(other, raceDelay, isLower(other) ? raceDelay.dividedBy(2) : raceDelay.multipliedBy(3).dividedBy(4),
+                raceDelay, raceDelay.multipliedBy(2));
     }
 
-    /** Long enough for the other to notice the loss and to have cut this node off, if it is alive. */
-    private Duration apart(NodeId other, Duration noticing) {
-        var theirs = cutUsWithin.getOrDefault(other, Duration.ZERO);
-        // The same two numbers as the other has, so that the turns are equally long on both nodes.
-        var ours = slowest();
-        var needed = theirs.compareTo(ours) > 0 ? theirs : ours;
-        var apart = noticing.plus(needed).plus(MARGIN);
-        return theirs.isZero() && apart.compareTo(USUAL) < 0 ? USUAL : apart;
+    /** Long enough for a node to notice the loss, and then to do something that takes this time. */
+    private static Duration covering(Duration needed, FencePolicy policy) {
+        return policy.noticing().plus(needed).plus(MARGIN);
     }
 
-    private Turn turn(NodeId other, Duration slot, Duration second, Duration unsure) {
+    private Turn turn(NodeId other, Duration slot, Duration unsure, Duration ifOff, Duration grace) {
         assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
-        boolean firstAtLeast = isFirst(lowestUnconfirmed, other);
-        boolean firstAtMost = isFirst(highestUnconfirmed, other);
-        if (slot.isZero() || firstAtLeast) {
-            return new Turn(Duration.ZERO, Optional.empty(), slot);
+        if (slot.isZero() || isFirst(lowestUnconfirmed, other)) {
+            return new Turn(Duration.ZERO, Duration.ZERO, Optional.empty(), slot, grace);
         }
-        return firstAtMost ? new Turn(unsure, Optional.of(Reason.RACE_UNSURE), slot)
-                : new Turn(second, Optional.of(Reason.RACE_SECOND), slot);
+        boolean firstAtMost = isFirst(highestUnconfirmed, other);
+        var later = firstAtMost ? unsure : slot;
+        return new Turn(later, Collections.min(List.of(ifOff, later)),
+                Optional.of(firstAtMost ? Reason.RACE_UNSURE : Reason.RACE_SECOND), slot, grace);
     }
 
     private boolean isFirst(int own, NodeId other) {

@@ -2,6 +2,7 @@ package org.quorate.fenced.core;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
@@ -27,8 +28,6 @@ final class VictimProgress {
 
     /** Joining nodes can put off the fencing of others only so many times their delay, or it might never happen. */
     private static final int LONGEST_DELAYS = 5;
-    /** A device that is merely busy gets so many rounds before a second node logs in to it. */
-    private static final int ROUNDS_OF_MASTER_ALONE = 3;
 
     /** As the present epoch has it. */
     Victim victim;
@@ -71,15 +70,21 @@ final class VictimProgress {
     private Moment from;
     /** Which delay applies; changes together with {@link #from}. */
     private Reason delayed;
-    private final Race.Turn race;
+    private final Turn race;
     /** Whether "off" removed it before the token timeout, so that it may not have noticed the partition yet. */
     private boolean removedEarly;
     /** When the next pass may begin; empty exactly in the first {@link #round}. */
     private Optional<Moment> retryAt = Optional.empty();
+    /** In a race: this node's next slot, if a method has to wait for it. Cleared when a round ends. */
+    private Optional<Moment> nextSlot = Optional.empty();
+    /** In a race: when this node's slots began anew, after a method that only listens. */
+    private Optional<Moment> slotsFrom = Optional.empty();
+    /** The status query during the wait for the turn in a race; empty until it is made, which happens once. */
+    private OptionalLong look = OptionalLong.empty();
     /** Somebody vouches that it is off: there is nothing to wait for. */
     private boolean hurried;
 
-    VictimProgress(Victim victim, Reason why, Reason delayed, Race.Turn race, Optional<StrangerWait> stranger,
+    VictimProgress(Victim victim, Reason why, Reason delayed, Turn race, Optional<StrangerWait> stranger,
             Moment now) {
         this.victim = victim;
         this.why = why;
@@ -97,7 +102,11 @@ final class VictimProgress {
     /** How long the victim is left alone at first; negative: for ever. */
     Duration delay(FencePolicy policy) {
         var base = baseDelay(policy);
-        return base.isNegative() ? base : base.plus(race.later());
+        return base.isNegative() ? base : base.plus(raceWait());
+    }
+
+    private Duration raceWait() {
+        return calledOff ? race.ifOff() : race.later();
     }
 
     Reason delayReason() {
@@ -116,28 +125,65 @@ final class VictimProgress {
         if (hurried && retryAt.isEmpty()) {
             return Optional.of(seen);
         }
+        if (nextSlot.isPresent() && !hurried) {
+            return nextSlot;
+        }
         if (retryAt.isPresent()) {
             return retryAt;
         }
-        var due = endOfDelay(policy);
         if (calledOff) {
-            return due;
+            return endOfDelay(policy);
         }
-        if (stranger.isPresent()) {
-            return due.flatMap(stranger.get()::notBefore);
-        }
-        return removedEarly && !race.later().isZero() ? due.map(end -> end.plus(policy.token())) : due;
+        return stranger.isPresent() ? endOfDelay(policy).flatMap(stranger.get()::notBefore) : firstSlot(policy);
+    }
+
+    /** A peer that was removed before the token timeout may notice the partition only after it. */
+    private Optional<Moment> firstSlot(FencePolicy policy) {
+        return endOfDelay(policy, race.later())
+                .map(end -> removedEarly && !race.later().isZero() ? end.plus(policy.token()) : end);
+    }
+
+    private Moment startOfSlots(FencePolicy policy) {
+        return slotsFrom.or(() -> firstSlot(policy)).orElse(from.plus(race.later()));
+    }
+
+    /** When the second node of a race asks whether the first is off, to be spared the rest of its wait. */
+    Optional<Moment> lookDue(FencePolicy policy) {
+        return isUntried() && look.isEmpty() && !removedEarly && race.ifOff().compareTo(race.later()) < 0
+                ? endOfDelay(policy, race.ifOff()) : Optional.empty();
+    }
+
+    void looks(long query) {
+        look = OptionalLong.of(query);
+    }
+
+    /** A status query has said "off", which counts if it was the look and this node still waits for its turn. */
+    void sawOff(long query) {
+        calledOff |= look.equals(OptionalLong.of(query)) && isUntried();
+    }
+
+    private boolean isUntried() {
+        return stage == Stage.WAITING && round == 1 && level == 0 && !hurried;
+    }
+
+    /** Whether only "off" lets it act now, while the other node of a race may be giving its order. */
+    boolean isOutOfTurn() {
+        return calledOff && !race.later().isZero() && !hurried;
     }
 
     /** When the configured delay and the wait for the turn in a race are over; empty: never. */
     Optional<Moment> endOfDelay(FencePolicy policy) {
-        var delay = delay(policy);
-        if (delay.isNegative()) {
+        return endOfDelay(policy, raceWait());
+    }
+
+    private Optional<Moment> endOfDelay(FencePolicy policy, Duration raceWait) {
+        var base = baseDelay(policy);
+        if (base.isNegative()) {
             return Optional.empty();
         }
-        var latest = seen.plus(baseDelay(policy).multipliedBy(LONGEST_DELAYS)).plus(race.later());
-        var due = from.plus(delay);
-        return Optional.of(latest.isBefore(due) ? latest : due);
+        var latest = seen.plus(base.multipliedBy(LONGEST_DELAYS));
+        var due = from.plus(base);
+        return Optional.of((latest.isBefore(due) ? latest : due).plus(raceWait));
     }
 
     /** Its device's "off" has ended the wait for the token. */
@@ -149,14 +195,31 @@ final class VictimProgress {
     /** A method has failed. Returns whether it ran early because of "off"; the victim then waits again. */
     boolean resumesWait(FencePolicy policy, Moment now) {
         boolean early = calledOff;
+        boolean outOfTurn = isOutOfTurn();
         calledOff = false;
-        if (!early || isDue(policy, now)) {
+        if (outOfTurn) {
+            nextSlot = Optional.of(race.nextMethod(startOfSlots(policy), now));
+        } else if (!early || isDue(policy, now)) {
             return false;
         }
         stage = Stage.WAITING;
         level = 0;
         workedOnSince = Optional.empty();
         return true;
+    }
+
+    /** A method has failed, and another follows. Returns whether that has to wait for this node's slot in a race. */
+    boolean waitsForSlot(FencePolicy policy, Moment now) {
+        if (level == 1 && policy.nodes().stream().allMatch(FencePolicy.Node::listensFirst)) {
+            // The other node listens for just as long, so the slots of both shift alike.
+            slotsFrom = Optional.of(now);
+        }
+        nextSlot = Optional.of(race.nextMethod(startOfSlots(policy), now)).filter(now::isBefore).filter(_ -> !hurried);
+        if (nextSlot.isPresent()) {
+            stage = Stage.WAITING;
+            workedOnSince = Optional.empty();
+        }
+        return nextSlot.isPresent();
     }
 
     boolean isDue(FencePolicy policy, Moment now) {
@@ -194,19 +257,14 @@ final class VictimProgress {
      *
      * @param begun whether agents have been at work at all
      */
-    Moment failed(Moment next, boolean begun) {
+    Moment failed(FencePolicy policy, Moment now, boolean begun) {
         stage = Stage.WAITING;
         round++;
         level = 0;
         tried |= begun;
         workedOnSince = Optional.empty();
-        var begin = next;
-        if (!race.slot().isZero()) {
-            begin = from.plus(race.later());
-            while (begin.isBefore(next)) {
-                begin = begin.plus(race.slot().multipliedBy(2));
-            }
-        }
+        nextSlot = Optional.empty();
+        var begin = race.nextRound(startOfSlots(policy), now.plus(policy.retryDelay()));
         retryAt = Optional.of(begin);
         return begin;
     }
@@ -215,7 +273,7 @@ final class VictimProgress {
     void failedAtMaster(DomainView view) {
         var others = view.epoch().groupMembers(DomainView.GROUP).stream()
                 .filter(id -> !view.master().equals(Optional.of(id))).sorted().toList();
-        int index = ++failuresOfMaster - ROUNDS_OF_MASTER_ALONE;
+        int index = ++failuresOfMaster - FencePolicy.ROUNDS_OF_MASTER_ALONE;
         standsIn = index >= 0 && others.get(index % others.size()).equals(view.self());
     }
 

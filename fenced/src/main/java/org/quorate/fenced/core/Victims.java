@@ -117,7 +117,7 @@ final class Victims {
         var wait = heardNodes.waitFor(view, victim.id(), now);
         boolean stranger = wait.isPresent();
         var turn = view.isRace() && !stranger && why != Reason.EXPIRED
-                ? race.against(race.rivalFor(victim.id(), view.epoch()), policy) : Race.Turn.FIRST;
+                ? race.against(race.rivalFor(victim.id(), view.epoch()), policy) : Turn.FIRST;
         var progress = new VictimProgress(victim, why, delayed, turn, wait, now);
         if (silentMembers.wasOff(victim.id(), now) && !stranger) {
             progress.removedEarly();
@@ -142,6 +142,7 @@ final class Victims {
 
     private static void wakeFor(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
         progress.due(view.policy()).filter(now::isBefore).ifPresent(due -> todo.add(new WakeAt(due)));
+        progress.lookDue(view.policy()).filter(now::isBefore).ifPresent(due -> todo.add(new WakeAt(due)));
     }
 
     /** Delays may be others now. */
@@ -179,6 +180,16 @@ final class Victims {
         }
         if (view.mayFence()) {
             askPower(now, todo);
+            waiting().forEach(progress -> look(view, progress, now, todo));
+        }
+    }
+
+    private void look(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
+        if (progress.lookDue(view.policy()).filter(due -> !now.isBefore(due)).isPresent()
+                && confirmed.has(view.policy(), progress.victim.name())) {
+            long attempt = attempts.getAsLong();
+            progress.looks(attempt);
+            todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
         }
     }
 
@@ -265,7 +276,7 @@ final class Victims {
         progress.level = level;
         progress.attempt = attempts.getAsLong();
         todo.add(new RunMethod(progress.attempt, progress.node(), progress.victim.name(), level, progress.round, why,
-                heldNodes.begin(progress.victim.name())));
+                heldNodes.begin(progress.victim.name()), progress.isOutOfTurn()));
     }
 
     /** Agents have ended, well or not. */
@@ -291,23 +302,27 @@ final class Victims {
 
     private void nextAfterFailure(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
         if (progress.resumesWait(view.policy(), now)) {
-            sayWaiting(view, progress, Reason.OFF_IN_DOUBT, now, todo);
+            waitAgain(view, progress, Reason.OFF_IN_DOUBT, now, todo);
+        } else if (progress.level >= view.policy().lastLevelOf(progress.victim.name())) {
+            int round = progress.round;
+            int level = progress.level;
+            var next = progress.failed(view.policy(), now, true);
+            todo.add(new AllFailed(progress.victim.name(), level, round, now.until(next)));
             todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
-            wakeFor(view, progress, now, todo);
-            return;
-        }
-        int last = view.policy().lastLevelOf(progress.victim.name());
-        if (progress.level < last) {
+            todo.add(new WakeAt(next));
+        } else if (progress.waitsForSlot(view.policy(), now)) {
+            waitAgain(view, progress, Reason.RACE_NEXT_TURN, now, todo);
+        } else {
             // This node may have been paused while the agent ran, and the victim may be a member again elsewhere.
             progress.stage = Stage.BETWEEN_METHODS;
-            return;
         }
-        int round = progress.round;
-        int level = progress.level;
-        var next = progress.failed(now.plus(view.policy().retryDelay()), true);
-        todo.add(new AllFailed(progress.victim.name(), level, round, now.until(next)));
+    }
+
+    private static void waitAgain(DomainView view, VictimProgress progress, Reason why, Moment now,
+            List<FenceEffect> todo) {
+        sayWaiting(view, progress, why, now, todo);
         todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
-        todo.add(new WakeAt(next));
+        wakeFor(view, progress, now, todo);
     }
 
     /** Somebody's agents or hands are at work on a node now. */
@@ -319,9 +334,12 @@ final class Victims {
         }
     }
 
-    /** The first fence method of a stranger has answered a status query. */
+    /** The first fence method of a victim has answered a status query. */
     void powerTold(DomainView view, long attempt, Power power, Moment now, List<FenceEffect> todo) {
         for (var progress : progressByVictim.values()) {
+            if (power == Power.OFF) {
+                progress.sawOff(attempt);
+            }
             progress.stranger.filter(wait -> wait.awaits(attempt))
                     .ifPresent(wait -> strangerTold(view, progress, wait, power, now, todo));
         }
@@ -392,7 +410,7 @@ final class Victims {
             progress.workedOnSince = Optional.empty();
             progress.tried |= release.through() > 0;
         } else if (progress.stage == Stage.WAITING) {
-            progress.failed(now.plus(view.policy().retryDelay()), release.through() > 0);
+            progress.failed(view.policy(), now, release.through() > 0);
             if (release.through() > 0 && view.master().equals(Optional.of(by))) {
                 progress.failedAtMaster(view);
             }

@@ -32,7 +32,7 @@ class RaceTest {
         Half(int id, int other) {
             this.id = new NodeId(id);
             this.other = new NodeId(other);
-            this.race = new Race(this.id);
+            this.race = new Race(this.id, new FencingTimes());
         }
 
         void count(int services) {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.api.cman.Departure;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
@@ -35,6 +36,7 @@ import org.quorate.fenced.core.state.FenceMessage.Present;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.MethodTime;
 
 /**
  * A course of events as a plain text: at the margin what is fed in, indented what must come out.
@@ -146,8 +148,13 @@ final class Scenario {
         var nodes = new ArrayList<FencePolicy.Node>();
         for (var node : words.getOrDefault("methods", "1:1,2:1,3:1").split(",")) {
             var parts = node.split(":");
-            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), Integer.parseInt(parts[1]),
-                    words.getOrDefault("plug", PLUG), words.containsKey("suspends")));
+            int methods = Integer.parseInt(parts[1]);
+            var first = words.getOrDefault("plug", PLUG);
+            boolean listens = words.containsKey("kdump");
+            var switching = new TreeMap<Integer, String>();
+            IntStream.rangeClosed(listens ? 2 : 1, methods).forEach(level -> switching.put(level, plug(first, level)));
+            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, words.containsKey("suspends"),
+                    listens, switching));
         }
         var written = words.getOrDefault("race_delay", "5000");
         return new FencePolicy(millis(words, "post_join_delay", "6000"), millis(words, "post_fail_delay", "0"),
@@ -156,6 +163,10 @@ final class Scenario {
                 millis(words, "noticing", "0"), millis(words, "token", "10000"),
                 words.containsKey("two_node"), words.containsKey("last_node_standing"),
                 words.containsKey("watchdog"), nodes, List.of());
+    }
+
+    private static String plug(String first, int level) {
+        return level == 1 ? first : first + level;
     }
 
     private static Duration millis(Map<String, String> words, String key, String otherwise) {
@@ -169,7 +180,7 @@ final class Scenario {
             case "epoch" -> List.of(new FenceEvent.EpochInstalled(epoch(second, w[2], words(text))));
             case "policy" -> List.of(new FenceEvent.PolicyRead(policy(words(text))));
             case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
-                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0))).toList();
+                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0, true))).toList();
             case "own" -> {
                 if (w[2].equals("vanish")) {
                     ownWords.clear();
@@ -188,14 +199,15 @@ final class Scenario {
             }
             case "silent" -> List.of(new FenceEvent.FellSilent(new NodeName(w[1])));
             case "told" -> List.of(new FenceEvent.PowerTold(second, Power.valueOf(w[2].toUpperCase(Locale.ROOT))));
-            case "checked" -> List.of(new FenceEvent.DevicesChecked(
-                    new TreeMap<>(Map.of(name(w[1]), Duration.ofMillis(Long.parseLong(w[2]))))));
+            case "checked" -> List.of(new FenceEvent.DevicesChecked(IntStream.range(2, w.length)
+                    .mapToObj(at -> new MethodTime(w[1], plug(PLUG, at - 1), Long.parseLong(w[at]))).toList()));
+            case "timed" -> List.of(new FenceEvent.MethodTimed(new MethodTime(w[1], PLUG, Long.parseLong(w[2]))));
             case "status" -> ids(words(text), "of").stream().<FenceEvent>map(id -> new FenceEvent.MethodChecked(
                     name(id.toString()), PLUG, Power.valueOf(w[1].toUpperCase(Locale.ROOT)))).toList();
             case "recalled" -> {
                 var confirmed = new TreeMap<NodeName, String>();
                 ids(words(text), "confirmed").forEach(id -> confirmed.put(name(id.toString()), PLUG));
-                yield List.of(new FenceEvent.Recalled((int) second, confirmed));
+                yield List.of(new FenceEvent.Recalled((int) second, confirmed, List.of()));
             }
             case "again" -> List.of(new FenceEvent.Acknowledged(second, new NodeName(w[2]), w[4],
                     Long.parseLong(w[6])));
@@ -224,7 +236,8 @@ final class Scenario {
                     words.containsKey("operating") ? List.of(new Operation(id(words.get("operating")), 77)) : List.of(),
                     words.containsKey("fenced")
                             ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
-                            : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")));
+                            : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
+                    !words.containsKey("old"));
             case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
             case "confirmed" -> new Confirmed(id(w[3]), Long.parseLong(w[4]));
             case "claim" -> new FenceMessage.Claim(id(w[3]), 77);

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.quorate.api.cman.NodeId;
@@ -38,6 +38,8 @@ public final class FenceDevices {
     private final Chance chance;
     /** How long a login takes at each machine's device. */
     private final SortedMap<NodeId, Duration> logins = new TreeMap<>();
+    /** How long each machine's device needs from an order until the power is gone; no time if it is not listed. */
+    private final SortedMap<NodeId, Duration> switchings = new TreeMap<>();
     /** Machines whose device has power only while they have. */
     private final SortedSet<NodeId> fedByTheirNode = new TreeSet<>();
     /** Whom each machine's agents do not reach. */
@@ -75,6 +77,14 @@ public final class FenceDevices {
     /** From now on, power goes so much later than a question to the device would let expect. */
     public void cutLate(Duration later) {
         late = later;
+    }
+
+    /**
+     * From now on, a machine's device carries an order out up to this time later, even if the node that gave it has
+     * died meanwhile. Its status queries are as fast as before.
+     */
+    public void switchWithin(NodeId node, Duration most) {
+        switchings.put(node, most);
     }
 
     /** The device of this machine goes down with it, as a service processor without standby power does. */
@@ -126,51 +136,83 @@ public final class FenceDevices {
     }
 
     /**
-     * Runs the agents of a method, one device after the other; power goes with the last.
+     * One run of a method.
      *
-     * @param by      the process whose child they are; they end with its machine, not with it
      * @param level   of the method; 1 is the first
      * @param devices how many feed the machine by this method
      * @param hold    if present, the machine is left off; it is told the boot that the agents have ended
-     * @param result  whether it worked, and how it went
+     * @param ifOff   whether the run fails unless the device says "off" first
      */
-    SimulatedProcess run(SimulatedProcess by, NodeId victim, int level, int devices, Optional<IntConsumer> hold,
-            BiConsumer<Boolean, String> result) {
+    record Order(NodeId victim, int level, int devices, Optional<IntConsumer> hold, boolean ifOff) {}
+
+    /**
+     * How a run ended.
+     *
+     * @param cutRunning whether it has ended a boot of the machine
+     */
+    record Result(boolean success, boolean cutRunning, String line) {}
+
+    /**
+     * Runs the agents of a method, one device after the other; power goes with the last.
+     *
+     * @param by the process whose child they are; they end with its machine, not with it
+     */
+    SimulatedProcess run(SimulatedProcess by, Order order, Consumer<Result> result) {
         var agent = by.machine().start("fence-agent");
-        var target = world.machine(victim);
+        var victim = order.victim();
         var login = login(victim);
         if (!answers(by.machine().id(), victim)) {
-            end(agent, by, NO_ANSWER, () -> result.accept(false, "the fence device does not answer"));
-            return agent;
+            end(agent, by, NO_ANSWER, () -> result.accept(failure("the fence device does not answer")));
+        } else if (denies(victim, order.level())) {
+            end(agent, by, login.multipliedBy(2), () -> result.accept(failure("the fence device does not know it")));
+        } else if (order.ifOff() && world.machine(victim).isOn()) {
+            end(agent, by, login, () -> result.accept(failure("the fence device says that it is on")));
+        } else {
+            switchOff(agent, by, order, result);
         }
-        if (denies(victim, level)) {
-            end(agent, by, login.multipliedBy(2), () -> result.accept(false, "the fence device does not know it"));
-            return agent;
-        }
+        return agent;
+    }
+
+    private static Result failure(String line) {
+        return new Result(false, false, line);
+    }
+
+    private void switchOff(SimulatedProcess agent, SimulatedProcess by, Order order, Consumer<Result> result) {
+        var target = world.machine(order.victim());
+        var login = login(order.victim());
         var each = login.plus(chance.between(Duration.ZERO, login));
         // The status query comes first.
-        var cutAfter = login.plus(each.multipliedBy(Math.max(1, devices))).plus(late);
+        var orderAfter = login.plus(each.multipliedBy(Math.max(1, order.devices()))).plus(late);
         boolean fails = chance.permille(failurePermille);
         boolean cuts = !fails || chance.permille(300);
         boolean returns = chance.permille(900);
         var off = chance.between(OFF_LEAST, OFF_MOST);
+        var most = switchings.getOrDefault(order.victim(), Duration.ZERO);
+        var switching = most.isZero() || !target.isOn() ? Duration.ZERO
+                : chance.between(most.multipliedBy(3).dividedBy(4), most);
+        var cutRunning = new AtomicBoolean();
+        int bootOfSender = by.machine().boots();
+        Runnable cut = () -> {
+            boolean wasOn = target.isOn();
+            cutRunning.set(wasOn);
+            if (wasOn) {
+                world.trace().say("power", "of " + target + " is cut by " + by.machine());
+                world.happened(new WorldEvent.PowerCut(target.id(), target.boots(), by.machine().id(), bootOfSender));
+                target.powerOff();
+            }
+            if (returns && agent.isAlive()
+                    && Switching.of(wasOn ? State.ON : State.OFF, order.devices() <= 1) != Switching.OFF_ONLY) {
+                int boot = target.boots();
+                order.hold().ifPresentOrElse(held -> held.accept(boot),
+                        () -> world.time().after(off, () -> switchOn(by.machine(), target, boot)));
+            }
+        };
         if (cuts && !lying) {
-            agent.at(world.time().now().plus(cutAfter), () -> {
-                var switching = Switching.of(target.isOn() ? State.ON : State.OFF, devices <= 1);
-                if (target.isOn()) {
-                    world.trace().say("power", "of " + target + " is cut by " + by.machine());
-                    target.powerOff();
-                }
-                if (returns && switching != Switching.OFF_ONLY) {
-                    int boot = target.boots();
-                    hold.ifPresentOrElse(held -> held.accept(boot),
-                            () -> world.time().after(off, () -> switchOn(by.machine(), target, boot)));
-                }
-            });
+            agent.at(world.time().now().plus(orderAfter),
+                    switching.isZero() ? cut : () -> world.time().after(switching, cut));
         }
-        end(agent, by, cutAfter.plus(login),
-                () -> result.accept(!fails, fails ? "agent failed" : "agent succeeded"));
-        return agent;
+        end(agent, by, orderAfter.plus(switching).plus(login),
+                () -> result.accept(new Result(!fails, cutRunning.get(), fails ? "agent failed" : "agent succeeded")));
     }
 
     /** Runs the agent that switches on a machine which has been held off since this boot ended. */

@@ -1,6 +1,7 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +25,7 @@ import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.wire.internal.MethodTime;
 import org.quorate.wire.pulse.Pulse;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
@@ -37,7 +39,8 @@ final class Fenced {
     private final FenceDomain core;
     private final CmanLink cman;
     private final Map<Long, SimulatedProcess> agents = new TreeMap<>();
-    private final SortedMap<NodeName, Duration> measured = new TreeMap<>();
+    /** The times until the order, by the latest check of each node. */
+    private final SortedMap<NodeName, List<MethodTime>> orders = new TreeMap<>();
     /** The node that each waiting fence_node is about, by the number of its request. */
     private final Map<Long, NodeId> manual = new TreeMap<>();
     /** The machines that are held off, each with the boot that this node's agents ended. */
@@ -64,7 +67,7 @@ final class Fenced {
 
     private FenceEvent.Recalled stored() {
         return (FenceEvent.Recalled) node.machine().disk()
-                .getOrDefault(MEMORY, new FenceEvent.Recalled(0, new TreeMap<>()));
+                .getOrDefault(MEMORY, new FenceEvent.Recalled(0, new TreeMap<>(), List.of()));
     }
 
     /** Reads the cluster.conf that is in force on its node then. */
@@ -81,7 +84,7 @@ final class Fenced {
         });
     }
 
-    /** The routine check of a node's first method, with the daemon's estimate of how long fencing would take. */
+    /** The routine check of a node. All of its methods answer as fast as the first. */
     private void check(NodeName other) {
         if (node.site().config().node(other.name()).isEmpty()) {
             return;
@@ -90,10 +93,11 @@ final class Fenced {
             var began = node.now();
             node.site().fences().ask(process, node.site().machineOf(other), power -> {
                 on(new FenceEvent.MethodChecked(other, one.firstMethod(), power));
-                if (power != Power.UNKNOWN) {
-                    measured.put(other, began.until(node.now()).multipliedBy(StatusCheck.QUERIES_PER_FENCING));
-                    on(new FenceEvent.DevicesChecked(measured));
-                }
+                var needed = power == Power.UNKNOWN ? StatusCheck.UNTIMED_ORDER
+                        : began.until(node.now()).multipliedBy(StatusCheck.QUERIES_PER_ORDER);
+                orders.put(other, one.switching().values().stream()
+                        .map(method -> new MethodTime(other.name(), method, needed.toMillis())).toList());
+                on(new FenceEvent.DevicesChecked(orders.values().stream().flatMap(List::stream).toList()));
             });
         });
     }
@@ -121,8 +125,8 @@ final class Fenced {
     private void answered(long ask, FenceReply reply) {
         var target = manual.remove(ask);
         if (target != null && reply instanceof FenceReply.Granted) {
-            node.site().fences().run(process, target, 1, 1, Optional.empty(),
-                    (success, _) -> on(new FenceEvent.OperationOver(ask, success)));
+            node.site().fences().run(process, new FenceDevices.Order(target, 1, 1, Optional.empty(), false),
+                    result -> on(new FenceEvent.OperationOver(ask, result.success())));
         }
     }
 
@@ -176,37 +180,48 @@ final class Fenced {
                 .orElse(1);
     }
 
+    private void run(FenceEffect.RunMethod run) {
+        if (!epoch.mayFence()) {
+            throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
+        }
+        var target = node.site().machineOf(run.victim());
+        // After a pause, the next queued event may stop the agent before it has run at all.
+        process.at(node.now().plus(AGENT_START), () -> {
+            if (agents.containsKey(run.attempt())) {
+                node.site().world().fencing(node.machine().id(), target);
+            }
+        });
+        Optional<IntConsumer> hold = run.holdOff() == HoldOff.NO ? Optional.empty()
+                : Optional.of(boot -> held.put(run.victim(), boot));
+        var method = node.config().node(run.victim().name()).map(FencePolicy.Node::of)
+                .map(one -> one.switching().get(run.level()));
+        var began = node.now();
+        var order = new FenceDevices.Order(target, run.level(), devices(run), hold, run.ifOff());
+        agents.put(run.attempt(), node.site().fences().run(process, order, result -> {
+            agents.remove(run.attempt());
+            on(new FenceEvent.MethodEnded(run.attempt(), result.success(), result.line()));
+            method.filter(_ -> result.success() && result.cutRunning()).ifPresent(timed -> on(new FenceEvent
+                    .MethodTimed(new MethodTime(run.victim().name(), timed, began.until(node.now()).toMillis()))));
+        }));
+    }
+
+    private void store(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times) {
+        node.machine().disk().put(MEMORY, new FenceEvent.Recalled(cutUnheard, confirmed, times));
+    }
+
     private void carryOut(FenceEffect effect) {
         switch (effect) {
-            case FenceEffect.RunMethod run -> {
-                if (!epoch.mayFence()) {
-                    throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
-                }
-                var target = node.site().machineOf(run.victim());
-                // After a pause, the next queued event may stop the agent before it has run at all.
-                process.at(node.now().plus(AGENT_START), () -> {
-                    if (agents.containsKey(run.attempt())) {
-                        node.site().world().fencing(node.machine().id(), target);
-                    }
-                });
-                Optional<IntConsumer> hold = run.holdOff() == HoldOff.NO ? Optional.empty()
-                        : Optional.of(boot -> held.put(run.victim(), boot));
-                agents.put(run.attempt(), node.site().fences().run(process, target, run.level(), devices(run), hold,
-                        (success, result) -> {
-                            agents.remove(run.attempt());
-                            on(new FenceEvent.MethodEnded(run.attempt(), success, result));
-                        }));
-            }
+            case FenceEffect.RunMethod run -> run(run);
             case FenceEffect.SwitchOn(var name) -> Optional.ofNullable(held.remove(name))
                     .ifPresent(boot -> node.site().fences().release(process, node.site().machineOf(name), boot));
             case FenceEffect.LeaveOff(var names) -> names.forEach(held::remove);
             case FenceEffect.AskPower ask -> node.site().fences().ask(process, node.site().machineOf(ask.victim()),
                     power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
             case FenceEffect.ReportOff(var silent) -> cman.tell(new CmanRequest.ReportOff(silent.name()));
-            case FenceEffect.Remember(var times) ->
-                    node.machine().disk().put(MEMORY, new FenceEvent.Recalled(times, stored().confirmed()));
+            case FenceEffect.Remember(var count) -> store(count, stored().confirmed(), stored().times());
             case FenceEffect.RememberDevices(var confirmed) ->
-                    node.machine().disk().put(MEMORY, new FenceEvent.Recalled(stored().cutUnheard(), confirmed));
+                    store(stored().cutUnheard(), confirmed, stored().times());
+            case FenceEffect.RememberTimes(var times) -> store(stored().cutUnheard(), stored().confirmed(), times);
             case FenceEffect.StopMethod stop -> {
                 var agent = agents.remove(stop.attempt());
                 if (agent != null) {

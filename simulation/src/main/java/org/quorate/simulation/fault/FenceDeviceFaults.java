@@ -2,7 +2,7 @@ package org.quorate.simulation.fault;
 
 import java.time.Duration;
 
-/** Faults in which a fence device says "off" of a machine that runs, or would run on. */
+/** Faults that put fence devices to the test: a wrong or misleading "off", and a race for them. */
 public final class FenceDeviceFaults {
     private FenceDeviceFaults() {}
 
@@ -14,6 +14,28 @@ public final class FenceDeviceFaults {
             var lasting = scene.chance().between(Duration.ofSeconds(5), Duration.ofSeconds(120));
             scene.say("fence method " + level + " says that " + machine + " is off for " + lasting.toMillis() + " ms");
             scene.undoAfter(lasting, scene.site().fences().deny(machine.id(), level));
+        });
+    }
+
+    /** The two nodes of a pair stop hearing each other, or one the other, and both still reach the devices. */
+    public static Fault splitsOfPair() {
+        return new Fault("split of the pair", Duration.ofSeconds(35), scene -> {
+            var links = scene.site().links();
+            var one = scene.node().machine().id();
+            var other = scene.site().nodes().stream().map(node -> node.machine().id()).filter(id -> !id.equals(one))
+                    .findFirst().orElseThrow();
+            boolean both = scene.chance().permille(750);
+            var lasting = scene.chance().between(Duration.ofSeconds(5), Duration.ofSeconds(90));
+            scene.say("node " + one + (both ? " and node " + other + " lose each other" : " is not heard") + " for "
+                    + lasting.toMillis() + " ms");
+            links.cut(one, other);
+            if (both) {
+                links.cut(other, one);
+            }
+            scene.undoAfter(lasting, () -> {
+                links.mend(one, other);
+                links.mend(other, one);
+            });
         });
     }
 

@@ -83,7 +83,7 @@ final class ServiceHistory {
             case WorldEvent.Ordered ordered -> ordered.service().equals(service);
             case WorldEvent.OrderEnded ended -> ended.service().equals(service);
             case WorldEvent.StartsLocked locked -> locked.locked();
-            case WorldEvent.ConfigurationChanged _, WorldEvent.RecordProposed _,
+            case WorldEvent.ConfigurationChanged _, WorldEvent.RecordProposed _, WorldEvent.PowerCut _,
                     WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
@@ -111,7 +111,8 @@ final class ServiceHistory {
             case WorldEvent.Ordered ordered -> ordered.service().equals(service);
             case WorldEvent.OrderEnded ended -> ended.service().equals(service);
             case WorldEvent.StartsLocked _, WorldEvent.ConfigurationChanged _ -> true;
-            case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
+            case WorldEvent.RecordProposed _, WorldEvent.SaidGoodbye _, WorldEvent.Resumed _,
+                    WorldEvent.PowerCut _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
                     WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;

@@ -56,6 +56,9 @@ public sealed interface WorldEvent {
     /** A fence agent switched a suspended machine on, which goes on with the memory that it had. */
     record Resumed(NodeId node, NodeId by) implements Explaining {}
 
+    /** A fence device has ended one boot of a node, by an order that another node gave during one of its boots. */
+    record PowerCut(NodeId node, int boot, NodeId by, int bootOfSender) implements Explaining {}
+
     /** A fence device told a node that another is off. That was wrong if the machine ran when the device looked. */
     record CalledOff(NodeId node, NodeId toldTo, boolean wrongly) implements Explaining {}
 

@@ -14,6 +14,7 @@ import org.quorate.systemtest.devices.imitation.Behaviour;
 import org.quorate.systemtest.devices.imitation.DeviceType;
 import org.quorate.systemtest.devices.imitation.PowerEvent;
 import org.quorate.systemtest.devices.imitation.PowerEvent.Step;
+import org.quorate.systemtest.kit.Needs;
 
 /**
  * Two nodes with {@code two_node} lose each other, and both still reach the Redfish boards. A board answers at once,
@@ -51,6 +52,21 @@ class SlowPairTest {
         }
     }
 
+    /** The owner still hears its peer, so only the peer's farewell tells it in time that the race has begun. */
+    @Test
+    @Tag("nightly")
+    void theOwnerSurvivesIfOnlyItsPeerGoesDeaf() throws Exception {
+        Needs.programs("nft");
+        try (var bench = pair(15)) {
+            var machines = bench.machines();
+            assertOwnerSurvives(bench, () -> machines.sh(machines.machine(1), "nft 'add table inet fault; add chain"
+                    + " inet fault in { type filter hook input priority 0; }; add rule inet fault in ip saddr"
+                    + " 192.168.110.22 drop'"));
+            assertThat(machines.sh(machines.machine(2), "cat /var/log/cluster/cmand.log"))
+                    .contains("amcluster1 has gone on without this node");
+        }
+    }
+
     private Bench pair(int seconds) throws Exception {
         var bench = Bench.boot(folder, DeviceType.REDFISH, "pair-" + seconds);
         try {
@@ -64,6 +80,10 @@ class SlowPairTest {
     }
 
     private static void assertOwnerSurvivesSplit(Bench bench) {
+        assertOwnerSurvives(bench, bench::split);
+    }
+
+    private static void assertOwnerSurvives(Bench bench, Runnable split) {
         var machines = bench.machines();
         Blade owner = machines.machine(2);
         if (!machines.owner().equals(owner)) {
@@ -72,7 +92,7 @@ class SlowPairTest {
         var process = machines.process(owner);
         long since = System.nanoTime();
 
-        bench.split();
+        split.run();
 
         // The loser can give no order after this, and the log already has those that are still to be carried out.
         bench.awaitStep(Step.OFF, since);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
@@ -13,6 +13,10 @@ import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.FenceAgentProcess;
 import org.quorate.fencing.MethodRun;
+import org.quorate.fencing.TestReport;
+import org.quorate.system.Paths;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.MethodTime;
 
 /**
  * Runs one node's fence agents for fence_node.
@@ -65,22 +69,43 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
     }
 
     /**
+     * A method that has switched a node off.
+     *
+     * @param method its position, from 0
+     * @param run    knows how long that took
+     */
+    public record Hit(int method, MethodRun run) {}
+
+    /**
      * Cuts the node off: by the first of these methods that works. {@code hit} is told that one, unless the node was
      * off already.
      */
-    public Result fence(List<Integer> methods, IntConsumer hit) throws InterruptedException {
+    public Result fence(List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
         for (int method : methods) {
-            var outcome = run(method, node.methods().get(method).devices(), run -> run.fence(new HashSet<>()));
+            var devices = node.methods().get(method).devices();
+            var run = prepare(method, devices);
+            var outcome = watch(run, devices, () -> run.fence(new HashSet<>()));
             if (outcome.leftOff()) {
                 err.println(node.name() + " " + MethodRun.Outcome.LEFT_OFF);
             } else if (outcome.success()) {
-                hit.accept(method);
+                hit.accept(new Hit(method, run));
             }
             if (outcome.success()) {
                 return Result.SUCCESS;
             }
         }
         return methods.isEmpty() ? Result.UNDEFINED : Result.FAILED;
+    }
+
+    /**
+     * Tells this node's fenced how long a method took, for the head start in a fence race.
+     *
+     * @param knownRunning whether the node is known to have run until then
+     */
+    public void reportTime(Paths paths, Hit hit, boolean knownRunning) {
+        String method = node.methods().get(hit.method()).fingerprint();
+        hit.run().took(knownRunning).ifPresent(took -> TestReport.tell(paths, "fence_node",
+                new InternalRequest.FencingTimed(new MethodTime(node.name(), method, took.toMillis()))));
     }
 
     /**
@@ -116,22 +141,26 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
 
     private FenceAgentProcess.End one(int method, FenceDevice device, Optional<String> action)
             throws InterruptedException {
-        return run(method, List.of(device), run -> run.call(action));
+        var run = prepare(method, List.of(device));
+        return watch(run, List.of(device), () -> run.call(action));
+    }
+
+    private MethodRun prepare(int method, List<FenceDevice> devices) {
+        return new MethodRun(catalogue, node.name(), devices, result -> each.done(method, result));
     }
 
     private interface Work<T> {
-        T with(MethodRun run) throws InterruptedException;
+        T result() throws InterruptedException;
     }
 
-    private <T> T run(int method, List<FenceDevice> devices, Work<T> work) throws InterruptedException {
-        var run = new MethodRun(catalogue, node.name(), devices, result -> each.done(method, result));
+    private <T> T watch(MethodRun run, List<FenceDevice> devices, Work<T> work) throws InterruptedException {
         var stopper = new Thread(run::stop, "stop-agent");
         // Whoever ends this command must not leave an agent behind that nobody watches.
         Runtime.getRuntime().addShutdownHook(stopper);
         String agents = devices.stream().map(device -> device.agent() + " (device " + device.name() + ")").distinct()
                 .collect(Collectors.joining(", "));
         try (var _ = WaitNotice.start(err, "Waiting for: " + agents + " to finish with " + node.name())) {
-            return work.with(run);
+            return work.result();
         } finally {
             Runtime.getRuntime().removeShutdownHook(stopper);
         }

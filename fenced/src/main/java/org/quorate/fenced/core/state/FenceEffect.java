@@ -12,6 +12,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.fencing.HoldOff;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.MethodTime;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface FenceEffect {
@@ -47,16 +48,17 @@ public sealed interface FenceEffect {
      * @param level   1 is the first method
      * @param round   1 is the first; grows each time that all methods failed
      * @param holdOff whether the node is left off until {@link SwitchOn} or {@link LeaveOff}
+     * @param ifOff   whether it is the other node's turn in a race, so that the method must fail for a running node
      */
-    record RunMethod(long attempt, NodeId node, NodeName victim, int level, int round, Reason why, HoldOff holdOff)
-            implements FenceEffect {
+    record RunMethod(long attempt, NodeId node, NodeName victim, int level, int round, Reason why, HoldOff holdOff,
+            boolean ifOff) implements FenceEffect {
         @Override
         public String line() {
             return "fencing node " + victim + " by method " + level + switch (holdOff) {
                 case NO -> "";
                 case IF_POSSIBLE -> ", leaving it off";
                 case REQUIRED -> ", which must leave it off";
-            } + ": " + why;
+            } + (ifOff ? ", if it is still off" : "") + ": " + why;
         }
 
         @Override
@@ -111,6 +113,28 @@ public sealed interface FenceEffect {
         @Override
         public String line() {
             return "asking the fence devices of " + victim + " whether it is off";
+        }
+    }
+
+    /**
+     * Store how long methods have taken to switch a node off; see {@link FenceEvent.Recalled}.
+     *
+     * @param times the oldest first; the last one is new
+     */
+    record RememberTimes(List<MethodTime> times) implements FenceEffect {
+        public RememberTimes {
+            times = List.copyOf(times);
+        }
+
+        @Override
+        public String line() {
+            return "recording that " + times.getLast().node() + " was switched off within "
+                    + seconds(Duration.ofMillis(times.getLast().millis()));
+        }
+
+        @Override
+        public Weight weight() {
+            return Weight.INFO;
         }
     }
 

@@ -1,12 +1,13 @@
 package org.quorate.fenced.core.state;
 
-import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.wire.internal.MethodTime;
 
 /**
  * An event for the fence domain. An event carries all that is needed to decide; nothing is looked up. An {@code ask} is
@@ -69,13 +70,16 @@ public sealed interface FenceEvent {
     /**
      * All fence devices were asked for their nodes' state, which changes nothing.
      *
-     * @param cutsWithin how long it would take to cut a node off, for each whose devices told its state
+     * @param orders for each method that was asked, how long fencing would take until its devices have their orders
      */
-    record DevicesChecked(SortedMap<NodeName, Duration> cutsWithin) implements FenceEvent {
+    record DevicesChecked(List<MethodTime> orders) implements FenceEvent {
         public DevicesChecked {
-            cutsWithin = Collections.unmodifiableSortedMap(new TreeMap<>(cutsWithin));
+            orders = List.copyOf(orders);
         }
     }
+
+    /** A method has switched a running node off in this time, for fenced or for another program of this node. */
+    record MethodTimed(MethodTime time) implements FenceEvent {}
 
     /**
      * A routine check has asked a node's first fence method for its status.
@@ -84,10 +88,15 @@ public sealed interface FenceEvent {
      */
     record MethodChecked(NodeName node, String method, Power power) implements FenceEvent {}
 
-    /** What {@link FenceEffect.Remember} and {@link FenceEffect.RememberDevices} stored; comes before all else. */
-    record Recalled(int cutUnheard, SortedMap<NodeName, String> confirmed) implements FenceEvent {
+    /**
+     * What {@link FenceEffect.Remember}, {@link FenceEffect.RememberDevices} and {@link FenceEffect.RememberTimes}
+     * stored; comes before all else.
+     */
+    record Recalled(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times)
+            implements FenceEvent {
         public Recalled {
             confirmed = Collections.unmodifiableSortedMap(new TreeMap<>(confirmed));
+            times = List.copyOf(times);
         }
     }
 

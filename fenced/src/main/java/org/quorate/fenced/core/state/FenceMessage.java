@@ -17,9 +17,10 @@ public sealed interface FenceMessage {
      * @param history    the last fencing of each node, as far as the sender knows; only the first members send it
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
+     * @param switching  whether that includes the time of switching; releases before 0.6.0 tell only that of asking
      */
-    record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis)
-            implements FenceMessage {
+    record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,
+            boolean switching) implements FenceMessage {
         public Present {
             operations = operations == null ? List.of() : List.copyOf(operations);
             history = history == null ? List.of() : List.copyOf(history);

@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
@@ -42,6 +44,9 @@ public record FencePolicy(
         boolean watchdog,
         List<Node> nodes,
         List<Node> former) {
+    /** A device that is merely busy gets so many rounds before a second node logs in to it. */
+    public static final int ROUNDS_OF_MASTER_ALONE = 3;
+
     private static final Duration LEAST_RETRY_DELAY = Duration.ofSeconds(3);
     private static final Duration LEAST_SILENCE = Duration.ofSeconds(3);
     private static final Duration LEAST_SILENCE_OF_MANY = Duration.ofSeconds(20);
@@ -63,14 +68,29 @@ public record FencePolicy(
      * @param methods          how many fence methods it has, 0 or more
      * @param firstMethod      the fingerprint of the first one; empty without any
      * @param offWhenSuspended whether that method is known to call a suspended machine off
+     * @param listensFirst     whether that method switches nothing, as fence_kdump
+     * @param switching        the fingerprint of each method that switches the node, by its number from 1
      */
-    public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended) {
+    public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended,
+            boolean listensFirst, SortedMap<Integer, String> switching) {
+        public Node {
+            switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
+        }
+
         /** As cluster.conf has it. */
         public static Node of(NodeConfig node) {
             var first = node.methods().stream().findFirst();
+            var switching = new TreeMap<Integer, String>();
+            for (int level = 1; level <= node.methods().size(); level++) {
+                var method = node.methods().get(level - 1);
+                if (method.isAutomatic() && !method.onlyListens()) {
+                    switching.put(level, method.fingerprint());
+                }
+            }
             return new Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size(),
                     first.map(FenceMethod::fingerprint).orElse(""),
-                    first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff));
+                    first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff),
+                    first.filter(FenceMethod::onlyListens).isPresent(), switching);
         }
     }
 

@@ -128,7 +128,16 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         return status.cluster() + " is well" + (accepted == 0 ? "" : ", but for accepted warnings: " + accepted)
                 + "; nodes: " + status.nodes().size() + ", services running: " + running + " of "
                 + status.services().size() + ", notices: " + (health.problems().size() - accepted)
-                + fenceTests().map(text -> "; " + text).orElse("");
+                + headStart() + fenceTests().map(text -> "; " + text).orElse("");
+    }
+
+    /** These notices decide whether a pair survives a split, so they do not wait for the option that lists notices. */
+    private String headStart() {
+        if (health.problems().stream().anyMatch(one -> one.is(ProblemKind.HEAD_START_SHORT))) {
+            return "; race_delay may be too short";
+        }
+        return health.problems().stream().anyMatch(one -> one.is(ProblemKind.HEAD_START_GUESSED))
+                ? "; the head start in a fence race is a guess" : "";
     }
 
     /** All other tests are made for this report. */

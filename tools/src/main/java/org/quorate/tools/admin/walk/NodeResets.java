@@ -130,6 +130,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
                         .filter(_ -> new Provable(active.config()).method(step().proof()).isPresent())
                         .orElseThrow(() -> new IOException("cluster.conf has no such method any more")),
                 (_, device) -> reasons.add(device.agent() + ": " + device.detail()), System.err);
+        var hits = new ArrayList<FenceAction.Hit>();
         var bystanders = new ArrayList<FenceClaim>();
         try (var claim = FenceClaim.take(active.paths(), node())) {
             before.nodes().stream().map(one -> one.name()).filter(before::has)
@@ -138,7 +139,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
             long began = System.currentTimeMillis();
             if (claim.isOver()) {
                 throw new IOException("somebody else has just fenced " + node());
-            } else if (action.fence(List.of(Integer.parseInt(step().subject()) - 1), _ -> { })
+            } else if (action.fence(List.of(Integer.parseInt(step().subject()) - 1), hits::add)
                     != FenceAction.Result.SUCCESS) {
                 throw new IOException(reasons.getLast());
             }
@@ -153,6 +154,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
             }
             requireHit(gone);
             claim.end(!active.status().has(node()));
+            hits.forEach(hit -> action.reportTime(active.paths(), hit, true));
         } finally {
             bystanders.forEach(FenceClaim::close);
         }
