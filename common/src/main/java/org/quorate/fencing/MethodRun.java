@@ -29,8 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MethodRun {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRun.class);
-    /** For a status query beside the fencing. A device that is down must not hold up the next method for long. */
-    private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
     private static final Duration BETWEEN_QUERIES = Duration.ofMillis(500);
     private static final Optional<String> OFF = Optional.of("off");
 
@@ -230,7 +228,8 @@ public final class MethodRun {
         for (var device : devices) {
             var plug = device.plug();
             if ((onlyIfOff || switchesOn(device)) && !found.containsKey(plug)) {
-                found.put(plug, switchedOff.contains(plug) && !onlyIfOff ? State.OFF : query(device, QUERY_LIMIT));
+                boolean known = switchedOff.contains(plug) && !onlyIfOff;
+                found.put(plug, known ? State.OFF : query(device, pace.queryLimit()));
             }
             if (switchesOn(device)) {
                 boolean returns = switchedOff.contains(plug) || revived.contains(plug)
@@ -292,7 +291,7 @@ public final class MethodRun {
     private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
         var asker = unstopped().at(pace);
         for (var plug : before.entrySet()) {
-            if (plug.getValue() == State.ON && asker.query(plug.getKey(), QUERY_LIMIT) == State.OFF) {
+            if (plug.getValue() == State.ON && asker.query(plug.getKey(), pace.queryLimit()) == State.OFF) {
                 switchedOff.add(plug.getKey());
             }
         }
