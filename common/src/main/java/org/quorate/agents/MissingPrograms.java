@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
@@ -60,7 +61,7 @@ public final class MissingPrograms {
         Map<String, String> missing = new LinkedHashMap<>();
         Map<String, Boolean> known = new HashMap<>();
         cluster.children("fencedevices").flatMap(all -> all.children("fencedevice")).forEach(device ->
-                device.attribute("agent").filter(agent -> !agent.isEmpty()
+                device.attribute("agent").filter(agent -> !agent.isEmpty() && !PacemakerRedirect.isAgent(agent)
                         && !known.computeIfAbsent("fence " + agent, _ -> hasFenceAgent(agent)))
                         .ifPresent(agent -> missing.putIfAbsent("fence agent " + agent, called(device))));
         var mounts = ClusterMounts.of(cluster);

@@ -41,8 +41,6 @@ public final class FenceFindings {
      */
     public static List<Problem> faults(ClusterConfig config, Function<String, Optional<AgentMetadata>> metadata) {
         var problems = new Problems();
-        PacemakerRedirect.in(config.root()).ifPresent(device ->
-                problems.warning(device, "fence-pacemaker", PacemakerRedirect.FINDING, PacemakerRedirect.REMEDY));
         var agents = new HashMap<String, AgentMetadata>();
         var reached = new HashMap<FenceTarget.Place, List<Reach>>();
         for (var use : uses(config)) {
@@ -58,7 +56,8 @@ public final class FenceFindings {
                         "set it on the device or its fencedevice, or this method cannot fence the node");
             }
         }
-        return problems.inOrder();
+        return Problems.inOrder(
+                Stream.concat(PacemakerRedirect.warning(config.root()).stream(), problems.inOrder().stream()));
     }
 
     /** One warning for each fencedevice in use whose agent calls a suspended machine off. */

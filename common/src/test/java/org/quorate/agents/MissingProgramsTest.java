@@ -79,6 +79,7 @@ class MissingProgramsTest {
           <service name='s'><nosuch name='q'/><fs name='f' device='/dev/no' mountpoint='/no'/></service> \
             | resource agent nosuch for nosuch "q" (line 1) | it may bring the device
           <fencedevice name='p' agent='fence_here'/> | - | a fence agent
+          <fencedevice name='p' agent='fence_pcmk'/> | - | installing it would not help
           <fencedevice name='p' agent='fence_manual'/> | fence agent fence_manual for fencedevice "p" (line 1) | none
         """)
     void isNamed(String part, String missing, String because) {

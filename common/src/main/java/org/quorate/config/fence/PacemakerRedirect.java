@@ -3,6 +3,8 @@ package org.quorate.config.fence;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.config.xml.Element;
+import org.quorate.config.xml.Problem;
+import org.quorate.config.xml.Problems;
 
 /**
  * The agent {@code fence_pcmk}, by which a cluster.conf of RHEL 6 leaves fencing to Pacemaker. Such a file gives only
@@ -11,11 +13,9 @@ import org.quorate.config.xml.Element;
 public final class PacemakerRedirect {
     /** Why the agent fences nothing, after its name. */
     public static final String REFUSAL = "only passes fencing on to Pacemaker";
-    /** What a file with this agent is. */
-    public static final String FINDING = "this is the cluster.conf of a Pacemaker cluster: fence_pcmk fences nothing"
+    private static final String FINDING = "this is the cluster.conf of a Pacemaker cluster: fence_pcmk fences nothing"
             + " here, and the real fence devices and services are in the CIB";
-    /** What to do with such a file. */
-    public static final String REMEDY = "save the CIB with 'cibadmin -Q > cib.xml', and run 'ccs_tool import cib.xml"
+    private static final String REMEDY = "save the CIB with 'cibadmin -Q > cib.xml', and run 'ccs_tool import cib.xml"
             + " cluster.conf'";
 
     private PacemakerRedirect() {}
@@ -25,8 +25,14 @@ public final class PacemakerRedirect {
         return agent.equals("fence_pcmk") || agent.endsWith("/fence_pcmk");
     }
 
-    /** The first {@code fencedevice} with this agent that a node's method uses. */
-    public static Optional<Element> in(Element cluster) {
+    /** The one warning about a file in which a node's method uses this agent, at the first such {@code fencedevice}. */
+    public static Optional<Problem> warning(Element cluster) {
+        var problems = new Problems();
+        firstInUse(cluster).ifPresent(device -> problems.warning(device, "fence-pacemaker", FINDING, REMEDY));
+        return problems.inOrder().stream().findFirst();
+    }
+
+    private static Optional<Element> firstInUse(Element cluster) {
         var used = cluster.children("clusternodes").flatMap(all -> all.children("clusternode"))
                 .flatMap(node -> node.children("fence")).flatMap(fence -> fence.children("method"))
                 .flatMap(method -> method.children("device")).map(device -> device.attribute("name", ""))

@@ -65,7 +65,8 @@ public final class CheckCommand implements Callable<Integer> {
             unprobed.ifPresent(why -> spec.commandLine().getErr().println("quorate check: nothing was probed: " + why));
             untested.forEach((node, why) -> spec.commandLine().getErr().println("quorate check: " + node
                     + " has not tested the fence devices: " + why));
-            return whatIf.run(spec.commandLine().getOut(), json, verbose, Duration.ofSeconds(seconds));
+            return whatIf.run(spec.commandLine().getOut(), spec.commandLine().getErr(), json, verbose,
+                    Duration.ofSeconds(seconds));
         }
         var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis())
                 .without(untested).unprobed(unprobed).notPassed(notPassed);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
@@ -43,10 +44,18 @@ public final class WhatIfOptions {
     }
 
     /** Prints the prediction, and returns the exit status. */
-    public int run(PrintWriter out, boolean json, boolean verbose, Duration daemonLimit) throws IOException {
+    public int run(PrintWriter out, PrintWriter err, boolean json, boolean verbose, Duration daemonLimit)
+            throws IOException {
         try {
+            var question = question();
+            if (draft != null) {
+                warnOfPacemaker(ClusterFile.parse(question.draft()), draft, err);
+            } else if (offline) {
+                Path own = Paths.ofSystem().clusterConf();
+                warnOfPacemaker(ClusterFile.read(own), own, err);
+            }
             var forecast = new PredictorProcess(Paths.ofSystem(), daemonLimit).in(json ? Wording.RHCS : Wording.QUORATE)
-                    .ask(question());
+                    .ask(question);
             var report = new PredictionReport(forecast.predictions().getFirst());
             out.println(json ? report.json() : report.text(verbose));
             return report.exitStatus();
@@ -56,6 +65,12 @@ public final class WhatIfOptions {
         } finally {
             out.flush();
         }
+    }
+
+    /** The prediction for such a file would be one of a cluster without services. */
+    private static void warnOfPacemaker(ClusterFile file, Path name, PrintWriter err) {
+        file.root().flatMap(PacemakerRedirect::warning).ifPresent(one -> err.println(one.line(name.toString())));
+        err.flush();
     }
 
     private Question question() throws IOException {

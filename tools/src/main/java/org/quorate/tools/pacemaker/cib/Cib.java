@@ -55,8 +55,8 @@ public final class Cib {
                     .orElseThrow(() -> noCib(root.at().line(), "it has no <resources>"));
             case "cib" -> root.child("configuration")
                     .orElseThrow(() -> noCib(root.at().line(), "it has no <configuration>"));
-            default -> throw PacemakerRedirect.in(root).map(device -> new Unreadable(Origin.Input.CIB,
-                    device.at().line(), PacemakerRedirect.FINDING + "; " + PacemakerRedirect.REMEDY)).orElseGet(() ->
+            default -> throw PacemakerRedirect.warning(root).map(warning -> new Unreadable(Origin.Input.CIB,
+                    warning.at().line(), warning.what() + "; " + warning.remedy())).orElseGet(() ->
                     noCib(root.at().line(), "its root element is <" + Problem.cut(root.name()) + ">"));
         };
     }
