@@ -34,6 +34,8 @@ static const struct driver {
     bool counts_twice;
 } drivers[] = {
     {"blade", "Blade watchdog", USUAL, 60, 1, 255, 1000},
+    /* The longest least timeout that cmand accepts by itself. */
+    {"slow", "Slow watchdog", USUAL, 60, 10, 255, 1000},
     {"ipmi_watchdog", "IPMI", 0, 10, 0, INT_MAX, 100, .waits_for_write = true},
     /* Version 2 of the timer. The driver allows for a second countdown only in version 1. */
     {"iTCO_wdt", "iTCO_wdt", USUAL, 30, 3, 614, 600, .counts_twice = true},

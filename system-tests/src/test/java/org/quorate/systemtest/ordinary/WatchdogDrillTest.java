@@ -23,8 +23,13 @@ class WatchdogDrillTest extends OnDrilledCluster {
         cluster.awaitWell();
         assertThat(quorate(1, 0, "check -v -t 20")).doesNotContain("the watchdog reset");
 
+        sh(node(1), "echo slow > /srv/shared/watchdog.driver");
         quorate(1, 0, "drill --fence --node node2 --force");
 
         assertThat(quorate(2, 0, "check -v -t 20")).contains("the watchdog reset node2");
+
+        // node2 has booted with a device that needs more than twice the configured timeout.
+        assertThat(sh(node(2), "cat /var/log/cluster/cmand.log")).contains("with a timeout of 10 s");
+        quorate(1, 0, "drill --fence --node node2 --force");
     }
 }

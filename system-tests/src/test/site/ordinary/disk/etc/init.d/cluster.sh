@@ -19,7 +19,7 @@ until [ -e /san/data ]; do kill -0 $!; sleep 0.05; done
 
 if [ -x /usr/sbin/blade-watchdog ]; then
     : > /run/watchdog
-    blade-watchdog /run/watchdog
+    blade-watchdog /run/watchdog "$(cat /srv/shared/watchdog.driver 2> /dev/null || echo blade)"
 fi
 
 /etc/init.d/cman start
