@@ -16,8 +16,10 @@ import org.quorate.config.xml.Setting;
  *
  * @param limit after which the agent is killed
  */
-record AgentCall(Path program, AgentInput input, Duration limit) {
-    private static final long PACEMAKER_SECONDS = 60;
+public record AgentCall(Path program, AgentInput input, Duration limit) {
+    /** Pacemaker's default limit on a call, to which each of the agent's timeouts is raised. */
+    public static final long PACEMAKER_SECONDS = 60;
+
     private static final List<Setting> PATIENT = List.of(timeout("login_timeout", PACEMAKER_SECONDS),
             timeout("power_timeout", PACEMAKER_SECONDS), timeout("shell_timeout", PACEMAKER_SECONDS));
     /** A device that has let the agent in is there, so even in a hurry it gets time to switch. */

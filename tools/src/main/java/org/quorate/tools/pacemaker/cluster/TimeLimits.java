@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.fencing.AgentCall;
 import org.quorate.fencing.AgentMetadata;
 import org.quorate.tools.pacemaker.cib.Seconds;
 import org.quorate.tools.pacemaker.cib.Values;
@@ -17,8 +18,6 @@ import org.quorate.tools.pacemaker.cib.Values;
  * the wait for the power may take all of the limit there.
  */
 final class TimeLimits {
-    /** What fenced gives each of the agent's timeouts by itself. */
-    private static final long USUAL_SECONDS = 60;
     /** fenced takes a longer timeout for a mistake. */
     private static final long MOST_SECONDS = 9999;
     private static final String GENERAL = "stonith-timeout";
@@ -54,7 +53,7 @@ final class TimeLimits {
         timeouts.put("power_timeout", switching);
         timeouts.put("login_timeout", any);
         timeouts.put("shell_timeout", any);
-        timeouts.values().removeIf(seconds -> seconds <= USUAL_SECONDS);
+        timeouts.values().removeIf(seconds -> seconds <= AgentCall.PACEMAKER_SECONDS);
         timeouts.replaceAll((_, seconds) -> Math.min(seconds, MOST_SECONDS));
         return timeouts;
     }
