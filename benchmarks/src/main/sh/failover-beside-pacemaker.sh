@@ -9,6 +9,7 @@
 # default checks and recovery, in clusters of its own. With WATCHDOG=yes, Quorate's nodes have a watchdog in place of
 # the fence device. With ARBITER=yes, they have an arbiter in place of two_node; that needs the default token.
 # The word "agents" is the least that a move can take: a shell calls Quorate's agents, and no manager takes part.
+# The row "untimed" has the first two panics of a pair, before fenced has measured its devices.
 set -eu
 
 source=$1
@@ -242,7 +243,7 @@ crash() {
     for suite in pacemaker quorate; do
         host=$(owner "$suite")
         : > "$shared/off-$host"
-        [ "$fault" = panic ] || : > "$shared/dark-$host"
+        [ "$fault" != crash ] || : > "$shared/dark-$host"
         site off "$host"
         lost+=("$host")
         [ "$token" -ge 3000 ] || recovered "$suite"
@@ -255,6 +256,14 @@ crash() {
 
 # As seen by the others it is the same, but the fence device says that the node has power.
 panic() { crash; }
+
+# A pair guesses its head start until each node has fenced the other once.
+time_devices() {
+    [ "$nodes" = 2 ] && [ "$arbiter" = no ] && [[ " ${faults[*]} " = *' panic '* ]] || return 0
+    fault=untimed
+    crash
+    crash
+}
 
 move() {
     local suite host
@@ -332,6 +341,7 @@ for size in $sizes; do
     for t in $tokens; do
         [ ${#faults[@]} != 0 ] || break 2
         begin "$size" "$t" yes
+        time_devices
         for ((round = 0; round < rounds; round++)); do
             for fault in "${faults[@]}"; do "$fault"; done
         done

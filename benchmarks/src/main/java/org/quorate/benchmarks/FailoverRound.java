@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * One failure of a service and its recovery, as the client, the agents and the daemons' logs tell it.
  *
  * @param suite  {@code quorate} or {@code pacemaker}
- * @param fault  {@code crash}, {@code panic}, {@code move}, {@code agents}, {@code process} or {@code default}
+ * @param fault  {@code crash}, {@code panic}, {@code untimed}, {@code move}, {@code agents}, {@code process} or
+ *               {@code default}
  * @param nodes  of the cluster
  * @param token  timeout in milliseconds
  * @param steps  milliseconds from the last answer until each step that is told
