@@ -83,7 +83,7 @@ public record FencePolicy(
             var switching = new TreeMap<Integer, String>();
             for (int level = 1; level <= node.methods().size(); level++) {
                 var method = node.methods().get(level - 1);
-                if (method.isAutomatic() && !method.onlyListens()) {
+                if (method.isAutomatic()) {
                     switching.put(level, method.fingerprint());
                 }
             }
