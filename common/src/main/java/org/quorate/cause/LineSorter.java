@@ -28,7 +28,7 @@ final class LineSorter {
     private static final Pattern USAGE = Pattern.compile("(?i)(\\S+: )?usage( ?:|$)");
     private static final Pattern USAGE_PART = Pattern.compile("-|[A-Za-z ]{1,30}:$|(?i:or|where):? |Expects to have a");
     private static final Pattern NOISE = Pattern.compile(String.join("|",
-            "[^\\p{L}\\p{N}]*$|[*#@=|]{1,80} .* [*#@=|]+$",
+            "[^\\p{L}\\p{N}]*$",
             "(?i:(please )?(use|try|see|run|type) .{0,80}(-h|help)\\b.{0,40}(usage|information|help|details)\\W*$)",
             "See \"systemctl status |dmesg\\(1\\) may have more",
             "\\S+: (Starting|Stopping) .*\\.\\.\\.$|.*: Failed with result '[a-z-]+'\\.$",
@@ -60,7 +60,9 @@ final class LineSorter {
             return Kind.NOISE;
         }
         block = Block.NONE;
-        if (TRACEBACK.matcher(text).lookingAt()) {
+        if (line.level().equals(OutputLine.EXIT_REASON)) {
+            return Kind.REASON;
+        } else if (TRACEBACK.matcher(text).lookingAt()) {
             return begin(Block.TRACEBACK, Kind.NOISE);
         } else if (PYTHON_WARNING.matcher(text).lookingAt()) {
             return begin(Block.PYTHON_WARNING, Kind.NOISE);
@@ -99,7 +101,6 @@ final class LineSorter {
         // Only Python's logging, whose stamp has a comma, is known to write messages of several lines.
         boolean python = line.prefix().contains(",");
         return switch (line.level()) {
-            case OutputLine.EXIT_REASON -> Kind.REASON;
             case "DEBUG" -> begin(python ? Block.DEBUG : Block.NONE,
                     HIDDEN_ERROR.matcher(text).lookingAt() ? Kind.ERROR : Kind.NOISE);
             case "INFO", "<info>", "<debug>" -> Kind.NOISE;
