@@ -117,6 +117,9 @@ public final class FenceFindings {
         if (agent.arguments().contains("port_as_ip") && !given.containsAll(List.of("port_as_ip", "plug"))) {
             required.add(List.of("ip", "target"));
         }
+        if (FenceTarget.HIDDEN_PLUG.contains(device.agentName())) {
+            required.add(List.of("plug"));
+        }
         return required.stream()
                 .filter(names -> names.stream().map(name -> OldSpellings.current(name.replace('-', '_')))
                         .noneMatch(given::contains))

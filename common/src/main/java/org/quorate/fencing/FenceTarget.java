@@ -22,6 +22,8 @@ import org.quorate.config.xml.Setting;
 public record FenceTarget(Place place, Map<String, String> details) {
     /** They select a node by its name, even if they have the address of a server. */
     private static final Set<String> BY_NAME = Set.of("fence_gnbd", "fence_kdump", "fence_virt", "fence_xvm");
+    /** They select a machine by its plug, although their metadata is that of a board, which ignores the plug. */
+    static final Set<String> HIDDEN_PLUG = Set.of("fence_powerman", "fence_vmware");
     /** The default ports of ssh, telnet, HTTP, SNMP, HTTPS and IPMI: all lead to the same device. */
     private static final Set<String> USUAL_PORTS = Set.of("22", "23", "80", "161", "443", "623");
     /** Settings that say how a device is reached or switched, and not what is switched. */
@@ -53,7 +55,8 @@ public record FenceTarget(Place place, Map<String, String> details) {
     static List<FenceTarget> of(FenceDevice device, String node, AgentMetadata agent) {
         var settings = settings(device);
         // Such an agent ignores the plug, unless it is told to use it as the address.
-        if (agent.arguments().contains("port_as_ip") || settings.containsKey("port_as_ip")) {
+        if (agent.arguments().contains("port_as_ip") && !HIDDEN_PLUG.contains(device.agentName())
+                || settings.containsKey("port_as_ip")) {
             var plug = settings.remove("plug");
             if (plug != null && settings.containsKey("port_as_ip")) {
                 settings.put("ip", plug);

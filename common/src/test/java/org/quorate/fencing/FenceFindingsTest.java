@@ -26,6 +26,7 @@ class FenceFindingsTest {
                     <parameter name="ip" required="1" obsoletes="ipaddr"/><parameter name="ipaddr" required="1"/>
                     <parameter name="plug" required="1" obsoletes="port"/><parameter name="port" required="1"/>""",
             "fence_ipmilan", "<parameter name='ip'/><parameter name='plug'/><parameter name='port_as_ip'/>",
+            "fence_vmware", "<parameter name='ip'/><parameter name='plug'/><parameter name='port_as_ip'/>",
             "fence_scsi", "<parameter name='plug' required='1'/>",
             "fence_named", "<parameter name='nodename' required='1'/>");
 
@@ -67,6 +68,8 @@ class FenceFindingsTest {
         ipmilan; ip=a; target=0x82           | ipmilan; ip=a; target=0x84               | false
         ipmilan; ip=a; port=n1               | ipmilan; ip=a; port=n2                   | true
         ipmilan; port_as_ip=1; port=a        | ipmilan; ip=a;                           | true
+        vmware; ip=a; port=vm1               | vmware; ip=a; port=vm2                   | false
+        vmware; ip=a; port=vm1               | vmware; ip=a; port=vm1                   | true
         redfish; ip=a; systems_uri=/1        | redfish; ip=a; systems_uri=/2            | false
         xvm; ; domain=vm1                    | xvm; ; port=vm1                          | true
         gce; zone=a; plug=vm                 | gce; zone=b; plug=vm                     | false
@@ -90,6 +93,7 @@ class FenceFindingsTest {
         apc; ;                   | ip, plug
         ipmilan; login=x;        | ip
         ipmilan; ; target=0x82   |
+        vmware; ip=a;            | plug
         absent; ;                |
         """)
     void findsMissingParameters(String node, String lacks) {

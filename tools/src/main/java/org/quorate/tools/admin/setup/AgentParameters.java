@@ -15,7 +15,8 @@ import org.quorate.metadata.AgentDescription.Parameter;
 /** The parameters of a fence agent as the dialog offers them: which to ask for, and which values they take. */
 record AgentParameters(String agent, AgentMetadata metadata) {
     /** Asked first and in this order, and also if they are optional: no metadata requires a password. */
-    private static final List<String> USUAL = List.of("ip", "username", "password", "community", "devices");
+    private static final List<String> USUAL =
+            List.of("ip", "username", "password", "community", "region", "access_key", "secret_key", "devices");
     private static final List<String> NO_SETTINGS = List.of("action", "option", "help", "usage", "version");
 
     /**

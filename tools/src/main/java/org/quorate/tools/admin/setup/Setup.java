@@ -152,8 +152,8 @@ final class Setup {
                     + ". Until then, a failed node's services wait for fence_ack_manual.");
         }
         if (config.nodes().stream().flatMap(node -> node.methods().stream()).anyMatch(FenceMethod::onlyListens)) {
-            out.println("  * Have kdump on each node send its message to the others, and open its port, by default UDP"
-                    + " 7410: see fence_kdump_send(8).");
+            out.println("  * Have kdump on each node run fence_kdump_send(8) for the others, and open its port,"
+                    + " usually UDP 7410.");
         }
         out.println("  * Make sure that the firewall is still open after a reboot.");
         if (config.root().children("rm").allMatch(rm -> rm.child("service").or(() -> rm.child("vm")).isEmpty())) {
