@@ -139,7 +139,8 @@ final class Setup {
     private void summarize(ClusterConfig config) {
         out.println("\nCluster " + plan.name() + " is running on " + String.join(", ", plan.nodes()) + ".");
         out.println("Still to do:");
-        var unfenced = config.nodes().stream().filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
+        var unfenced = config.nodes().stream()
+                .filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
                 .map(NodeConfig::name).toList();
         if (unfenced.isEmpty()) {
             out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
