@@ -99,8 +99,7 @@ public final class StatusCheck {
         try {
             var metadata = catalogue.read(program.get());
             if (!metadata.isKnown() && isPython(program.get())) {
-                return failed(device, State.UNKNOWN, "prints no metadata, so a module may be missing; run it with"
-                        + " -o metadata");
+                return failed(device, State.UNKNOWN, catalogue.whyNoMetadata(program.get()));
             }
             return metadata.knowsStatus() ? ask(device, program.get(), metadata)
                     : failed(device, State.UNASKED, metadata.actions().contains("status")
