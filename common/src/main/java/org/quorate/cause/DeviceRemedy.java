@@ -26,7 +26,8 @@ public record DeviceRemedy(String agent, Set<String> given) {
     private static final Pattern NO_LOGIN = Pattern.compile("Unable to connect/login to fencing device");
     private static final Pattern NO_SESSION = Pattern.compile("Unable to establish (IPMI|LAN)");
     private static final Pattern NO_STATUS = Pattern.compile("Unable to obtain correct plug status");
-    private static final Pattern NO_SYSTEM = Pattern.compile("Unable to get PowerState|_request: Expecting value");
+    private static final Pattern NO_SYSTEM = Pattern.compile("Unable to get PowerState|_request: Expecting value"
+            + "|KeyError: 'Members'");
     private static final Pattern NO_SNMP = Pattern.compile("Timeout: No Response from|snmp\\w+: Timeout");
 
     private static final Pattern IPMI_AGENT = Pattern.compile("fence_(ipmilan(plus)?|ilo[345]|imm|idrac)");

@@ -78,7 +78,8 @@ final class Row {
 
     private void assertShowsRefusal(Output output) {
         assertThat(output.status()).as(output.out()).isNotIn(0, Output.TIMED_OUT);
-        assertThat(output.out()).contains(Bench.refusalOf(bench.type())).containsIgnoringCase("password")
+        assertThat(output.out()).contains(Bench.refusalOf(bench.type()))
+                .contains(bench.type() == DeviceType.POWER_STRIP ? "community" : "password")
                 .doesNotContain("for usage", "Traceback").doesNotContainPattern("\\d\\d:\\d\\d:\\d\\d,\\d{3}");
     }
 
