@@ -127,7 +127,9 @@ public final class AgentRuns implements AutoCloseable {
             LOG.info("{} is cancelled: killed", what);
             cause = Cause.CANCELLED;
         }
-        return new AgentEnded(service, run.node(), code, said.cause(cause != Cause.EXITED), cause, identity.get());
+        // Checks that pass are nearly all calls, and only a probe's success is ever explained.
+        String why = code == 0 && !run.isProbe() ? "" : said.cause(cause != Cause.EXITED);
+        return new AgentEnded(service, run.node(), code, why, cause, identity.get());
     }
 
     /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */
