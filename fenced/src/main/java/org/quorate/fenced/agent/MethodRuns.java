@@ -102,6 +102,8 @@ public final class MethodRuns implements Closeable {
                 await(earlier);
                 endQueries(what.victim());
                 var outcome = fence(run, what, plugs);
+                // Before the end is known: the victim may rejoin at once, and this order is not pending then.
+                againstVictim.remove(what.victim(), run);
                 if (outcome.success()) {
                     pending.forget(what.victim());
                 }
@@ -119,7 +121,6 @@ public final class MethodRuns implements Closeable {
                 then.accept(new MethodEnded(what.attempt(), false, "interrupted"));
             } finally {
                 running.remove(what.attempt());
-                againstVictim.remove(what.victim(), run);
             }
         });
         switching.put(what.victim(), thread);
