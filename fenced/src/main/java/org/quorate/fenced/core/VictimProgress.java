@@ -110,7 +110,7 @@ final class VictimProgress {
     }
 
     Reason delayReason() {
-        return race.why().orElse(delayed);
+        return race.why().map(turn -> calledOff ? Reason.RACE_OFF : turn).orElse(delayed);
     }
 
     private Duration baseDelay(FencePolicy policy) {

@@ -23,6 +23,8 @@ public enum Reason {
     RACE_SECOND("it may be alive and has the first turn in the fence race"),
     /** A delay's reason: the halves may know different numbers of services. */
     RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
+    /** A delay's reason: the other half gets the time to give its order, in case its device errs. */
+    RACE_OFF("its fence device says that it is off, but if that is wrong, it has the first turn in the fence race"),
     /** A delay's reason: an order of the other node may be on its way. */
     RACE_NEXT_TURN("it may be alive, so the next method waits for this node's next turn in the fence race"),
 

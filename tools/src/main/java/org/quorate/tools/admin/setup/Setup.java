@@ -145,6 +145,11 @@ final class Setup {
         if (unfenced.isEmpty()) {
             out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
                     + " node.");
+            if (config.cman().twoNode() && config.root().children("fence_daemon")
+                    .allMatch(daemon -> daemon.attribute("race_delay").isEmpty())) {
+                out.println("  * Run 'quorate drill --fence'. Until it has timed the fence devices, a failover after a"
+                        + " hang waits about 22 s longer than the token timeout.");
+            }
         } else if (WatchdogConfig.of(config).isPresent()) {
             out.println("  * Test the watchdog, which setup does not do: a node that runs a service must reset when its"
                     + " cmand is stopped with SIGSTOP.");
