@@ -208,8 +208,11 @@ public final class FenceDevices {
             }
         };
         if (cuts && !lying) {
-            agent.at(world.time().now().plus(orderAfter),
-                    switching.isZero() ? cut : () -> world.time().after(switching, cut));
+            agent.at(world.time().now().plus(orderAfter), switching.isZero() ? cut : () -> {
+                // Nothing takes the order back, so a node that rejoins meanwhile is not healthy yet.
+                world.happened(new WorldEvent.Disturbed(List.of(target.id()), world.time().now().plus(switching)));
+                world.time().after(switching, cut);
+            });
         }
         end(agent, by, orderAfter.plus(switching).plus(login),
                 () -> result.accept(new Result(!fails, cutRunning.get(), fails ? "agent failed" : "agent succeeded")));
