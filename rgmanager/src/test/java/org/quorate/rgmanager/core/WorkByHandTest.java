@@ -217,6 +217,25 @@ class WorkByHandTest {
         assertThat(cluster.starts()).containsExactly("fs:disk");
     }
 
+    @ParameterizedTest(name = "the fencing takes {0} s")
+    @CsvSource({"30, 3, fs:disk", "90, 1, script:app"})
+    void suchAProgramWaitsAMinuteForAFencingThatHoldsTheMoveUp(int seconds, int owner, String started) {
+        boot(service(DISK + "<script name='app' __independent_subtree='1'/>"));
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.probe();
+        world.fencingFails = true;
+        world.node(2).staysOff = true;
+        world.crash(world.node(2));
+
+        world.node(1).running.get(A).removeIf(path -> path.endsWith("script:app"));
+        cluster.pass(seconds);
+        world.fencingFails = false;
+        cluster.pass(60);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(owner);
+        assertThat(cluster.starts()).startsWith(started);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, 5, true, 3", "true, 5, true, 3", "true, -1, true, 1", "false, 5, false, 1"})
     void resumeAdoptsARoleIfItsAgentAllows(boolean wholeCluster, String score, boolean demoted, int primary) {

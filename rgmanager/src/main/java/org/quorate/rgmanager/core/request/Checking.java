@@ -20,6 +20,9 @@ import org.quorate.wire.internal.DecisionKind;
 
 /** The steps of a status check, and of the recovery if it fails. */
 final class Checking {
+    private static final Duration FENCING_WAIT = Duration.ofSeconds(3);
+    /** Together they last a minute, which is enough for a slow fence device. */
+    private static final int FENCING_WAITS = 20;
     private static final Duration BEFORE_LOOKING_AGAIN = Duration.ofSeconds(3);
 
     private final ServiceContext context;
@@ -96,8 +99,15 @@ final class Checking {
         });
     }
 
-    /** A resource that may run by hand on another node is not started here: the service goes there instead. */
     private RequestStep startAgain() {
+        return startAgain(FENCING_WAITS);
+    }
+
+    /**
+     * A resource that may run by hand on another node is not started here: the service goes there instead. A fencing
+     * holds that move up, but a finding by name must not keep the resource down for long.
+     */
+    private RequestStep startAgain(int waitsLeft) {
         // A failure of this start shows at the next check.
         var here = new RequestStep.Operate(Operation.CONDITIONAL_START, _ -> Answer.done());
         var stopped = context.cluster().configuration().root(context.name()).stream().flatMap(TreeNode::subtree)
@@ -106,8 +116,14 @@ final class Checking {
                 .filter(_ -> !context.cluster().isUnit(context.name()))
                 .<RequestStep>map(node -> new RequestStep.Because("a resource that has failed here seems to run on "
                         + context.cluster().nameOf(node), () -> new Relocating(context).relocate(node,
-                                moved -> context.record().owner() == context.self() ? here : moved)))
+                                moved -> moved.result() == ServiceResult.FENCING && waitsLeft > 0
+                                        ? awaitFencing(waitsLeft)
+                                        : context.record().owner() == context.self() ? here : moved)))
                 .orElse(here);
+    }
+
+    private RequestStep awaitFencing(int waitsLeft) {
+        return new RequestStep.Pause(FENCING_WAIT, () -> startAgain(waitsLeft - 1));
     }
 
     private RequestStep partial(String why, Supplier<RequestStep> then) {
