@@ -128,6 +128,8 @@ class AmhaTest {
     void anOwnerThatLosesADaemonThatSafetyRestsOnIsFenced(String daemon) {
         Blade owner = amha.owner();
         Blade other = amha.other();
+        // A node that has rejoined needs no fencing, and by default it rejoins within the guessed head start.
+        owner.run("sh", "-c", "mkdir -p /etc/sysconfig; echo CMAN_REJOIN_DELAY=60 >> /etc/sysconfig/cman").text();
         amha.begin(daemon + " killed");
         owner.signal(daemon, "KILL");
         assertThat(amha.answer(other)).isPresent();
