@@ -1,0 +1,423 @@
+package org.quorate.rgmanager.core.order;
+
+import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.api.rgmanager.ServiceRequest.MIGRATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
+import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.cli.ShortList;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.probe.Probes;
+import org.quorate.rgmanager.core.readiness.Readiness;
+import org.quorate.rgmanager.core.recovery.EventMaster;
+import org.quorate.rgmanager.core.replication.Replication;
+import org.quorate.rgmanager.core.report.Explanations;
+import org.quorate.rgmanager.core.request.RefusalReasons;
+import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.rgmanager.core.state.PeerCalls;
+import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
+import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.worker.Job;
+import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wire.Cbor;
+import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
+
+/** Clients on this node and managers of other members: what they ask for, and their answers. */
+public final class RequestRouter {
+    /** How often a request is sent after a service that moves away before it arrives. */
+    private static final int FORWARDS = 3;
+    /** So long a client waits for the managers to agree. It takes them milliseconds, unless one of them hangs. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Set<ServiceRequest> ORDERS = EnumSet.of(ENABLE, DISABLE, ServiceRequest.FREEZE, UNFREEZE);
+
+    private final CoreContext context;
+    private final Workers workers;
+    private final PeerCalls peerCalls;
+    private final EventMaster events;
+    private final Replication replication;
+    private final Answers answers;
+    private final TakingCharge charge;
+    private final StartOutcomes outcomes;
+    private final Readiness readiness;
+    /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
+    private final List<Waiting> waiting = new ArrayList<>();
+
+    /**
+     * A client whose request waits for the other managers.
+     *
+     * @param toldIn number of the epoch in which they were told of it, 0 if they were not
+     */
+    private record Waiting(long client, RgRequest request, long toldIn) {}
+
+    public RequestRouter(CoreContext context, Workers workers, PeerCalls peerCalls, EventMaster events,
+            Replication replication, Answers answers, Probes probes, Readiness readiness) {
+        this.readiness = readiness;
+        charge = new TakingCharge(context, probes);
+        outcomes = new StartOutcomes(context);
+        this.answers = answers;
+        this.replication = replication;
+        this.events = events;
+        this.context = context;
+        this.workers = workers;
+        this.peerCalls = peerCalls;
+    }
+
+    /** A client asks. What changes anything waits while the managers are telling each other what runs where. */
+    public void clientAsks(long client, RgRequest request) {
+        if (request instanceof RgRequest.Act act && charge.probes().isComing(act.service())) {
+            charge.probes().afterUpdate(() -> clientAsks(client, request));
+        } else if (context.agreed()) {
+            charge.afterProbes(request, () -> afterTests(client, request), reply -> answer(client, reply));
+        } else {
+            route(client, request);
+        }
+    }
+
+    /** A move without a named target leaves the choice to the cluster, which has to know the ready nodes. */
+    private void afterTests(long client, RgRequest request) {
+        if (request instanceof RgRequest.Act act && act.request() == RELOCATE && act.target() == 0 && context.agreed()
+                && context.record(act.service()).is(STARTED)) {
+            readiness.after(act.service(), () -> route(client, request));
+        } else {
+            route(client, request);
+        }
+    }
+
+    private void route(long client, RgRequest request) {
+        boolean ready = context.agreed() && !context.ending();
+        switch (request) {
+            case RgRequest.Act _, RgRequest.SetLock _, RgRequest.AgreedQuery _, RgRequest.SnapshotQuery _
+                    when context.isSyncing() -> await(client, request, 0);
+            case RgRequest.ServicesQuery(), RgRequest.AgreedQuery(), RgRequest.Subscribe() ->
+                    answer(client, new RgReply.Services(context.agreed(), context.agreed() ? records() : List.of()));
+            case RgRequest.SnapshotQuery() -> answer(client, !ready ? notReady()
+                    : new RgReply.Snapshot(context.configuration().version(), Cbor.write(ManagerSnapshot.of(context))));
+            case RgRequest.InstancesQuery() ->
+                    answer(client, new RgReply.Instances(context.agreed() ? replication.instances() : List.of()));
+            case RgRequest.ManagersQuery() ->
+                    answer(client, new RgReply.Managers(List.copyOf(context.members().managers().keySet()),
+                            context.master(), maintained()));
+            case RgRequest.LockQuery() -> answer(client, new RgReply.Locked(context.records().locked()));
+            case RgRequest.ExplainQuery(var service) -> answer(client, context.configuration().has(service)
+                    ? new RgReply.Explained(new Explanations(context, service).explanation())
+                    : new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(service)));
+            case RgRequest.SetLock _ when !ready -> answer(client, notReady());
+            case RgRequest.SetLock(boolean locked) -> {
+                await(client, request, context.members().epoch());
+                context.tell(new GroupMessage.LockStarts(locked));
+            }
+            case RgRequest.EffectQuery _ ->
+                    throw new AssertionError("LocalRequests answers this request by a rehearsal");
+            case RgRequest.Act act when !ready -> answer(client, notReady());
+            case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())
+                    && act.request() != DISABLE -> reply(client, act, new Answer(ServiceResult.INVALID, 0,
+                            new RefusalReasons(act.service(), context).isInstance()));
+            case RgRequest.Act act when context.handsOffFor(act.service()).isPresent() -> reply(client, act,
+                    new Answer(ServiceResult.FROZEN, 0, new RefusalReasons(act.service(), context).handsOff().get()));
+            case RgRequest.Act act when isThereAlready(act) ->
+                    answer(client, new RgReply.Ended(ServiceResult.SUCCESS, act.target(), "it runs there already"));
+            case RgRequest.Act act when context.isMaintained(act.target()) && isStart(act.request()) ->
+                    reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
+                            new RefusalReasons(act.service(), context).maintained(act.target())));
+            case RgRequest.Act act when isStart(act.request()) && isBanned(act, act.target()) ->
+                    reply(client, act, new Answer(ServiceResult.FAILURE, context.record(act.service()).owner(),
+                            context.nameOf(act.target()) + ": " + context.ban(act.service(), act.target()).get()));
+            case RgRequest.Act act when charge.refusal(act).isPresent() ->
+                    reply(client, act, charge.refusal(act).get());
+            case RgRequest.Act act when needsRoom(act) -> {
+                enable(act.service());
+                answers.afterStart(client, act.service());
+            }
+            case RgRequest.Act act when isForMaster(act) -> askMaster(client, act, FORWARDS);
+            case RgRequest.Act act -> act(client, act);
+        }
+    }
+
+    /** Of members what all go by; of others what cluster.conf says. */
+    private List<Integer> maintained() {
+        return context.configuration().nodes().keySet().stream().filter(n -> context.isMaintained(n)
+                || !context.isOnline(n) && context.configuration().maintained().contains(n)).toList();
+    }
+
+    private boolean isBanned(RgRequest.Act act, int node) {
+        return context.ban(act.service(), node).isPresent();
+    }
+
+    private static boolean isStart(ServiceRequest request) {
+        return request == ENABLE || request == RELOCATE || request == MIGRATE;
+    }
+
+    private void await(long client, RgRequest request, long toldIn) {
+        waiting.add(new Waiting(client, request, toldIn));
+        context.wake(PATIENCE, new ServicesEvent.PatienceOver(client));
+    }
+
+    /** A client has waited long enough, if it still does. */
+    public void patienceOver(long client) {
+        if (waiting.removeIf(w -> w.client() == client)) {
+            answer(client, notReady());
+        }
+    }
+
+    /** Goes on with the clients that wait, unless it is still for the same. */
+    public void look() {
+        outcomes.look();
+        if (waiting.isEmpty() || context.isSyncing()) {
+            return;
+        }
+        var stillWaiting = List.copyOf(waiting);
+        waiting.clear();
+        for (var one : stillWaiting) {
+            if (context.agreed() && one.toldIn() == context.members().epoch()) {
+                waiting.add(one);
+            } else {
+                clientAsks(one.client(), one.request());
+            }
+        }
+    }
+
+    /** All have heard that starts are locked, or are not any more: so has the client that asked for it. */
+    public void startsLocked(int from, boolean locked) {
+        if (from != context.self()) {
+            return;
+        }
+        waiting.stream().filter(w -> w.toldIn() == context.members().epoch()).findFirst().ifPresent(asker -> {
+            waiting.remove(asker);
+            answers.confirm(asker.client(), new RgReply.Locked(locked));
+        });
+    }
+
+    RgReply notReady() {
+        return context.ending() ? new RgReply.Ended(ServiceResult.TRY_AGAIN, 0,
+                "rgmanager on this node is shutting down")
+                : new RgReply.Ended(ServiceResult.NO_QUORUM, 0, notAgreed());
+    }
+
+    private String notAgreed() {
+        if (!context.quorate()) {
+            return "the cluster is not quorate; see " + Phrase.SHOW_VOTES.mark() + " for the votes that it lacks";
+        }
+        if (context.members().takesPart()) {
+            return "the rgmanagers are still exchanging service states; try again";
+        }
+        boolean unfenced = context.configuration().hasFenceDevice(context.self()) && !context.members().inFenceDomain();
+        return unfenced ? "this node is not in the fence domain; run fence_tool join"
+                : "rgmanager on this node has not joined yet; try again";
+    }
+
+    private List<ServiceRecord> records() {
+        return context.declared().stream().sorted().map(service -> Replication.summary(context, service)).toList();
+    }
+
+    /** One decides for all. Another one does when that is gone. */
+    private void askMaster(long client, RgRequest.Act act, int timesLeft) {
+        int master = decider(act.service());
+        if (master == 0) {
+            reply(client, act, new Answer(ServiceResult.TRY_AGAIN, 0, "there is no event master at this moment"));
+            return;
+        }
+        peerCalls.askMaster(master, act, asked(act.request()), answer -> {
+            if (decider(act.service()) != master && timesLeft > 1) {
+                askMaster(client, act, timesLeft - 1);
+            } else {
+                reply(client, act, answer);
+            }
+        });
+    }
+
+    private int decider(ServiceName service) {
+        return context.isUnit(service) ? context.members().coordinator() : context.master();
+    }
+
+    private void act(long client, RgRequest.Act act) {
+        if (!isKnown(act.service(), act.request())) {
+            answer(client, new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(act.service())));
+        } else if (act.request() == ENABLE && act.target() != 0 && act.target() != context.self()) {
+            // Not by our worker: while that waited, the other member could not ask us to start it here after all.
+            forward(client, act.target(), act, 1);
+        } else {
+            // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
+            boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
+                    || context.exclusion(act.service(), context.self()).isPresent()
+                    || context.lack(act.service(), context.self()).isPresent()
+                    || context.configuration().relations().concern(act.service())
+                            && context.score(act.service(), context.self(), context.online()) != Score.BEST);
+            workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
+                    new Job.Origin.Client(client), asked(act.request())));
+        }
+    }
+
+    /** Whether a service that is to be enabled can only run in place of less important ones. */
+    private boolean needsRoom(RgRequest.Act act) {
+        var record = context.record(act.service());
+        return act.request() == ENABLE && act.target() == 0 && record.is(STOPPED, DISABLED) && !record.frozen()
+                && !context.locked() && new StartRule(context, act.service()).dependencyMet()
+                && context.targets().rooms(act.service()).isTaken(act.service());
+    }
+
+    /** Leaves the start to the reconciler, which makes room. */
+    private void enable(ServiceName service) {
+        context.tell(new GroupMessage.Write(context.record(service).in(STOPPED, context.wallSeconds()),
+                context.records().version(service) + 1, false, true, List.of()));
+    }
+
+    /** Nobody is served by an interruption where the service is to stay where it is. */
+    private boolean isThereAlready(RgRequest.Act act) {
+        var record = context.record(act.service());
+        return act.request() == RELOCATE && record.is(STARTED) && record.owner() == act.target()
+                && context.isOnline(act.target());
+    }
+
+    /** What runs though cluster.conf has it no more, and what somebody vouches for, is nothing to decide about. */
+    private boolean isForMaster(RgRequest.Act act) {
+        boolean vouched = act.request() == DISABLE && act.domain();
+        return context.isUnit(act.service()) ? context.configuration().replicated().has(act.service())
+                : context.central() && context.configuration().has(act.service()) && !vouched;
+    }
+
+    /** What cluster.conf has no more and still runs, frozen or since it could not be stopped, can be ended. */
+    private boolean isKnown(ServiceName service, ServiceRequest request) {
+        var record = context.record(service);
+        return context.configuration().has(service) || (request == DISABLE || request == UNFREEZE)
+                && (record.owner() != 0 || record.is(FAILED));
+    }
+
+    private String asked(ServiceRequest request) {
+        return Phrase.verb(request) + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
+    }
+
+    String unknown(ServiceName service) {
+        var known = records().stream().map(r -> r.name().text()).toList();
+        // A name with a colon was taken for type:name.
+        String advice = records().stream().filter(r -> r.name().name().equals(service.text())).findFirst()
+                .map(meant -> "write " + meant.name() + ", because the name contains a colon")
+                .orElse("it has " + (known.isEmpty() ? "no services at all" : ShortList.ofServices(known)));
+        return "cluster.conf version " + context.configuration().version() + " has no " + service + "; " + advice;
+    }
+
+    private void forward(long client, int member, RgRequest.Act act, int timesLeft) {
+        peerCalls.ask(member, act.request(), act.service(), act.target(), act.domain(),
+                asked(act.request()), answer -> {
+            int holder = context.record(act.service()).holder();
+            if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(holder)) {
+                forward(client, holder, act, timesLeft - 1);
+            } else {
+                reply(client, act, answer);
+            }
+        });
+    }
+
+    /** Another member's manager asks, or this one asks itself. */
+    public void peerAsks(int from, GroupMessage.Ask ask) {
+        var key = new PeerCalls.Key(from, ask.joining(), ask.id());
+        if (ask.to() != context.self() || !peerCalls.isNew(key)) {
+            return;
+        }
+        if (!ask.calls().isEmpty() || ask.decide() && context.isUnit(ask.service())) {
+            replication.asked(key, ask);
+            return;
+        }
+        if (context.isUnit(ask.service()) && ask.request() == ServiceRequest.START_REMOTE) {
+            peerCalls.answer(key, new Answer(ServiceResult.INVALID, 0, "only its plans start " + ask.service()));
+            return;
+        }
+        if (ask.decide()) {
+            events.asked(key, ask);
+            return;
+        }
+        if (!isKnown(ask.service(), ask.request())) {
+            peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, unknown(ask.service())));
+            return;
+        }
+        workers.of(ask.service()).accept(new Job(ask.request(), ask.target(), ask.domain(),
+                new Job.Origin.Peer(key), ask.why().isEmpty() ? context.nameOf(from) + " asks" : ask.why()));
+    }
+
+    /** A job is over: whoever awaits its answer gets it. */
+    public void jobEnded(ServiceName service, Job job, Answer answer) {
+        switch (job.origin()) {
+            case Job.Origin.Self(), Job.Origin.Stray(), Job.Origin.Dependency(), Job.Origin.Change(),
+                    Job.Origin.Instance(), Job.Origin.Reconciler(), Job.Origin.Resume() ->
+                    sayUnlessWell(service, job, answer);
+            case Job.Origin.Client(long client) -> {
+                int holder = context.record(service).holder();
+                var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());
+                if (answer.result() == ServiceResult.NOT_HERE && context.isOnline(holder)) {
+                    forward(client, holder, act, FORWARDS);
+                } else {
+                    reply(client, act, answer);
+                }
+            }
+            case Job.Origin.Peer(var question) -> {
+                peerCalls.answer(question, answer);
+                seeToWhatIsLeft(service, question);
+            }
+        }
+    }
+
+    /** Who asked for a recovery is gone and will not go on with it elsewhere: then whoever tried it last does. */
+    private void seeToWhatIsLeft(ServiceName service, PeerCalls.Key question) {
+        boolean recovers = context.agreed() && !context.central() && context.record(service).is(RECOVERING);
+        if (recovers && !peerCalls.isAwaited(question)) {
+            workers.of(service).accept(Job.own(RELOCATE, 0,
+                    context.nameOf(question.from()) + " left while it was coordinating the recovery"));
+        }
+    }
+
+    private void sayUnlessWell(ServiceName service, Job job, Answer answer) {
+        boolean dropped = job.request() == STATUS && answer.result() == ServiceResult.TRY_AGAIN;
+        if (answer.result() != ServiceResult.SUCCESS && !dropped) {
+            context.say(Weight.DETAIL, job.request().words() + " of " + service + ": " + answer.result().text()
+                    + (answer.why().isEmpty() ? "" : ": " + answer.why()));
+        }
+    }
+
+    private void reply(long client, RgRequest.Act act, Answer answer) {
+        outcomes.verify(act, answer, outcome -> tellOutcome(client, act, outcome));
+    }
+
+    private void tellOutcome(long client, RgRequest.Act act, Answer answer) {
+        boolean toRun = act.request() == ENABLE || act.request() == RESTART || act.request() == RELOCATE;
+        if (toRun && context.record(act.service()).is(FAILED) && answer.result().code() < 0) {
+            context.report(Weight.HARM, "#43: Service " + act.service() + " has failed; can not start.", answer.why());
+        }
+        if (answer.result().code() < 0 && context.configuration().has(act.service())) {
+            new Decisions(context).tellOnce(act.service(), "refused: " + Phrase.verb(act.request()),
+                    Phrase.result(answer.result()) + ": " + answer.why());
+        }
+        if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {
+            answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), charge.warning(act)));
+        } else {
+            answer(client, new RgReply.Ended(answer.result(), answer.owner(), answer.why()));
+        }
+    }
+
+    private void answer(long client, RgReply reply) {
+        answers.give(client, reply);
+    }
+}

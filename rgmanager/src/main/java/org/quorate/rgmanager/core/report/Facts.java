@@ -1,0 +1,98 @@
+package org.quorate.rgmanager.core.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.placement.Target;
+import org.quorate.rgmanager.core.policy.PlacementRules;
+import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.policy.StartRule;
+import org.quorate.rgmanager.core.replication.Replication;
+import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wire.internal.ServiceFacts.PastFailure;
+import org.quorate.wire.internal.ServiceFacts.Reason;
+import org.quorate.wire.internal.ServiceFacts.Wait;
+import org.quorate.wire.internal.Sighting;
+import org.quorate.wire.internal.WalkNote;
+
+/** The typed facts from which the verdict judges the services. */
+public final class Facts {
+    /** A placement costs time, and the console asks after every change. */
+    private static final int MOST_PLACED = 20;
+
+    private final CoreContext context;
+    private final Replication replication;
+    /** The clients that have no answer yet; between two events, it is empty unless the managers are syncing. */
+    private final List<Long> waiting = new ArrayList<>();
+
+    public Facts(CoreContext context, Replication replication) {
+        this.context = context;
+        this.replication = replication;
+    }
+
+    /** The answer waits while the managers are syncing, because a client would take no facts for no problems. */
+    public void asked(long client) {
+        waiting.add(client);
+    }
+
+    /** Answers the clients that wait, unless the managers are syncing. */
+    public void look() {
+        if (!waiting.isEmpty() && !context.isSyncing()) {
+            var facts = all();
+            waiting.forEach(client -> context.put(new ServicesEffect.AnswerFacts(client, facts)));
+            waiting.clear();
+        }
+    }
+
+    private ServiceFacts all() {
+        if (!context.agreed()) {
+            return ServiceFacts.NONE;
+        }
+        var records = context.services().stream().filter(name -> !context.configuration().replicated().isInstance(name))
+                .map(name -> Replication.summary(context, name)).toList();
+        var failures = records.stream()
+                .flatMap(record -> PastFailure.of(record, context.history().of(record.name())).stream()).toList();
+        var waits = new ArrayList<Wait>();
+        int placed = 0;
+        for (var record : records.stream().filter(one -> one.is(ServiceState.STOPPED)).toList()) {
+            var name = record.name();
+            var rule = new StartRule(context, name);
+            if (!rule.dependencyMet()) {
+                waits.add(new Wait(name.text(), Reason.DEPENDENCY, rule.decisiveDependency().orElseThrow().text()));
+            } else if (++placed <= MOST_PLACED && context.targets().of(name) instanceof Target.Wait wait) {
+                reason(wait).ifPresent(reason -> waits.add(new Wait(name.text(), reason, "")));
+            }
+        }
+        return new ServiceFacts(replication.replicas(), failures, waits,
+                context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
+                context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
+                replication.findings(), new StandingOrders(context).facts(), sightings(), breaches(),
+                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).stream().toList());
+    }
+
+    private List<ServiceFacts.Breach> breaches() {
+        var rules = PlacementRules.written(context);
+        return context.services().stream().map(context::record).filter(record -> context.isOnline(record.owner()))
+                .flatMap(record -> rules.breach(record.name()).stream().map(why -> new ServiceFacts.Breach(
+                        context.configuration().replicated().serviceOf(record.name()), record.owner(), why))).toList();
+    }
+
+    private List<Sighting> sightings() {
+        return context.services().stream().flatMap(unit -> new SightingRules(context, unit).all()
+                .filter(seen -> !seen.has(Sighting.Credence.NAMESAKE)
+                        || context.configuration().allows(unit, seen.node()))
+                .map(seen -> seen.of(context.configuration().replicated().serviceOf(unit)))).toList();
+    }
+
+    private static Optional<Reason> reason(Target.Wait wait) {
+        return switch (wait.reason()) {
+            case FENCING -> Optional.of(Reason.FENCING);
+            case RETRY -> Optional.of(Reason.RETRY);
+            case NO_NODE, SIGHTING -> Optional.of(Reason.NO_NODE);
+            case BUSY, FROZEN, LOCKED, UNATTENDED, HALTED, DEPENDENCY, REFUSED, MEMBER, NOT_READY -> Optional.empty();
+        };
+    }
+}
