@@ -91,6 +91,26 @@ class FreshProbesTest {
         assertThat(cluster.starts()).isEmpty();
     }
 
+    /** The delays put the stop at each second between two routine looks. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void aProgramThatIsStartedByHandSoonAfterItsStopIsBelieved(int delay) {
+        boot(service(APP));
+        cluster.pass(delay);
+        cluster.act(DISABLE, "db", 0);
+        cluster.pass(2);
+        assertThat(owner()).isZero();
+
+        cluster.startByHand(1, "a", "script:app");
+        cluster.pass(20);
+        world.calls.clear();
+        cluster.act(ENABLE, "db", 0);
+        cluster.pass(20);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(1);
+        assertThat(cluster.starts()).as(cluster::story).noneMatch(start -> start.contains("script:app"));
+    }
+
     @Test
     void theNextNodeAfterASlowFailedStartLooksAgain() {
         boot(service(APP));

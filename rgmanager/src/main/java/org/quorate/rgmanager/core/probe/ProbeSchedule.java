@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -33,14 +34,16 @@ import org.quorate.wire.internal.Sighting.Credence;
 /** The probes that nobody has asked for. A budget keeps their cost the same however many services there are. */
 final class ProbeSchedule {
     private static final Duration ROUTINE = Duration.ofMinutes(2);
+    /** A move or restart has begun its start by then, and nobody has had the time for work by hand. */
+    private static final Duration AFTER_STOP = Duration.ofSeconds(1);
     private static final int CALLS_PER_TICK = 3;
     private static final int MOST_SAVED = 30;
 
     private final CoreContext context;
     private final Workers workers;
     private final Prober prober;
-    /** The services that this node has stopped since the last tick, and whose calibration has waited. */
-    private final SortedSet<ServiceName> justStopped = new TreeSet<>();
+    /** The services that this node has just stopped, and when each is to be calibrated; the earliest is first. */
+    private final SequencedMap<ServiceName, Moment> justStopped = new LinkedHashMap<>();
     /** The services that run here, and whose identities had no budget, oldest first. */
     private final SequencedSet<ServiceName> unidentified = new LinkedHashSet<>();
     /** The services of unfenced nodes that the present pass over those has not reached. */
@@ -123,7 +126,8 @@ final class ProbeSchedule {
                 || !context.central() && workers.find(service).filter(Worker::hasRequests).isEmpty()) {
             prober.probe(service, ProbePurpose.CALIBRATION);
         } else {
-            justStopped.add(service);
+            justStopped.putLast(service, context.now().plus(AFTER_STOP));
+            context.wake(AFTER_STOP, new ServicesEvent.RecoveryDue());
         }
     }
 
@@ -158,15 +162,19 @@ final class ProbeSchedule {
         }
     }
 
+    /** Calibrates the services that were stopped a moment ago. */
+    void look() {
+        while (!justStopped.isEmpty() && !context.now().isBefore(justStopped.firstEntry().getValue())) {
+            calibrate(justStopped.pollFirstEntry().getKey());
+        }
+    }
+
     /** A few seconds have passed. */
     void tick() {
         context.attributes().sightings().all().stream()
                 .filter(seen -> seen.node() == context.self() && isUrgent(seen) && !prober.isProbing(seen.service()))
                 .forEach(seen -> prober.probe(seen.service(), ProbePurpose.SURVEY));
         budget = Math.min(MOST_SAVED, budget + CALLS_PER_TICK);
-        while (!justStopped.isEmpty()) {
-            calibrate(justStopped.removeFirst());
-        }
         watchStranded();
         while (budget > 0 && !unidentified.isEmpty()) {
             spend(unidentified.removeFirst(), ProbePurpose.IDENTITY);

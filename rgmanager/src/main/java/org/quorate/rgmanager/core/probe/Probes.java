@@ -257,6 +257,7 @@ public final class Probes {
         }
         rounds.look();
         if (context.agreed()) {
+            schedule.look();
             sightings.look();
         }
     }
