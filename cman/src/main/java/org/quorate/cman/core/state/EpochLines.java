@@ -14,8 +14,10 @@ final class EpochLines {
 
     static String installed(Epoch epoch, Tally tally, List<Victim> before) {
         var line = new StringBuilder("epoch " + epoch.number() + ": ");
+        // Two-node mode and overrides expect fewer votes than may be present.
+        int all = Math.max(tally.expected(), epoch.votes());
         line.append(epoch.quorate() ? "quorate" : "not quorate")
-                .append(" with ").append(epoch.votes()).append(" of ").append(tally.expected()).append(" votes, ")
+                .append(" with ").append(epoch.votes()).append(" of ").append(all).append(" votes, ")
                 .append(epoch.quorum()).append(" needed");
         line.append(switch (tally.waits()) {
             case NONE -> "";
