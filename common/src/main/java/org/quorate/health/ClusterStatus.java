@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.InstanceState;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.wire.internal.ServiceFacts;
 
 /**
- * The cluster as the daemons of one node see it.
+ * The cluster as the daemons of one node see it. States and roles are text, so that luci can show those of a newer
+ * ricci. The text is for display; code decides by the typed accessors, such as {@link #is}.
  *
  * @param node          this node's name; empty unless it is a member
  * @param servicesKnown whether rgmanager answers and has the state of the services
@@ -20,7 +23,7 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         return stopped(configured, Optional.empty());
     }
 
-    /** The same with the reason that cmand gave for staying out. */
+    /** The status of a node that is not a member, with the reason that cmand gave for staying out. */
     public static ClusterStatus stopped(List<String> configured, Optional<String> why) {
         return new ClusterStatus("", "", 0, new Quorum(0, false, 0, 0, 0, 0), List.of(), false, false, List.of(),
                 List.of(), new Evidence(configured, why.map(text -> Map.of("", text)).orElse(Map.of()), List.of()));
@@ -32,14 +35,34 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
     /** A node. Its state is {@code member}, {@code lost} (not fenced yet) or {@code offline}. */
     public record Node(String name, int id, int votes, String state, boolean rgmanager, boolean maintenance,
             int configVersion, long joinedAtMs, long fencedAtMs, List<String> addresses) {
-        boolean member() {
-            return state.equals("member");
+        static final String MEMBER = "member";
+        static final String LOST = "lost";
+        static final String OFFLINE = "offline";
+
+        /** Whether it is in the current epoch. */
+        public boolean member() {
+            return state.equals(MEMBER);
+        }
+
+        /** Whether it has failed and is not fenced yet. */
+        public boolean lost() {
+            return state.equals(LOST);
+        }
+
+        /** Whether it is absent, and needs no fencing. */
+        public boolean offline() {
+            return state.equals(OFFLINE);
         }
     }
 
     /** A service, in the words of clustat. */
     public record Service(String name, String state, String owner, String lastOwner, int restarts, long sinceMs,
-            boolean frozen, boolean partial) {}
+            boolean frozen, boolean partial) {
+        /** Whether its record has this state. {@link ClusterStatus#is} also asks whether the record still holds. */
+        public boolean isRecordedAs(ServiceState one) {
+            return one.text().equals(state);
+        }
+    }
 
     /**
      * The instance of a service on a node, in the words of clustat.
@@ -53,24 +76,50 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         /** Without a role, as from the ricci of an older cluster, the state and the score decide. */
         public Instance {
             if (role == null) {
-                role = List.of("primary", "replica").contains(state) ? state : "";
-                canTakeOver = role.equals("replica") && !score.isEmpty() && Long.parseLong(score) >= 0;
+                role = List.of(InstanceState.PRIMARY.text(), InstanceState.REPLICA.text()).contains(state) ? state : "";
+                canTakeOver = role.equals(InstanceState.REPLICA.text()) && !score.isEmpty()
+                        && Long.parseLong(score) >= 0;
                 lagBytes = ServiceFacts.NO_LAG;
             }
         }
 
-        /** One of which no more is known. */
+        /** An instance whose lag is not known, and whose role follows from its state. */
         public Instance(String service, String node, String state, String score, String note) {
             this(service, node, state, score, note, null, false, 0);
         }
 
+        /** Whether it is in this state. */
+        public boolean is(InstanceState one) {
+            return one.text().equals(state);
+        }
+
+        /** Whether it is known to run. */
+        public boolean runs() {
+            return is(InstanceState.PRIMARY) || is(InstanceState.REPLICA) || is(InstanceState.STARTED);
+        }
+
+        /** Whether it runs as the primary. */
+        public boolean primary() {
+            return role.equals(InstanceState.PRIMARY.text());
+        }
+
+        /** Whether it runs as a replica. */
+        public boolean replica() {
+            return role.equals(InstanceState.REPLICA.text());
+        }
+
+        /** Whether it runs in a service with a primary. */
+        public boolean hasRole() {
+            return !role.isEmpty();
+        }
+
         Instance with(ServiceFacts.Replica replica) {
-            return !role.equals("replica") ? this
+            return !replica() ? this
                     : new Instance(service, node, state, score, note, role, replica.canTakeOver(), replica.lagBytes());
         }
     }
 
-    /** The same with further findings. */
+    /** This status with further findings. */
     public ClusterStatus with(List<HealthProblem> more) {
         return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
                 instances, new Evidence(evidence.configured(), evidence.causes(),
@@ -94,8 +143,18 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
                 .anyMatch(one -> one.is(ProblemKind.HANDS_OFF) && one.subject().equals(name));
     }
 
-    /** A service's state, or {@code unknown} if its owner is gone: its record still says "started" then. */
+    /** Whether the record of a service holds. If its owner is gone, the record still says "started". */
+    public boolean knows(Service service) {
+        return servicesKnown && (service.owner().isEmpty() || has(service.owner()));
+    }
+
+    /** Whether a service is known to be in this state. */
+    public boolean is(Service service, ServiceState state) {
+        return knows(service) && service.isRecordedAs(state);
+    }
+
+    /** A service's state for display, which is {@code unknown} unless its record holds. */
     public String stateOf(Service service) {
-        return servicesKnown && (service.owner().isEmpty() || has(service.owner())) ? service.state() : "unknown";
+        return knows(service) ? service.state() : "unknown";
     }
 }

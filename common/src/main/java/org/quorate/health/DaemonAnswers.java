@@ -178,9 +178,10 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
 
     private ClusterStatus.Node describe(CmanReply.Node node) {
         var member = cman.present().member(new NodeId(node.id()));
-        String absence = node.victim() ? "lost" : "offline";
+        String absence = node.victim() ? ClusterStatus.Node.LOST : ClusterStatus.Node.OFFLINE;
         var managers = resources.managers();
-        return new ClusterStatus.Node(node.name(), node.id(), node.votes(), member.isPresent() ? "member" : absence,
+        return new ClusterStatus.Node(node.name(), node.id(), node.votes(),
+                member.isPresent() ? ClusterStatus.Node.MEMBER : absence,
                 managers.nodes().contains(node.id()), managers.maintained().contains(node.id()),
                 member.map(Member::configVersion).orElse(0), node.joinedAtMillis(), node.lastFencedMillis(),
                 node.addresses());

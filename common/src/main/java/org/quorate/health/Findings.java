@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.api.cman.Link;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.QuorumDiskConfig;
@@ -76,7 +77,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
         var states = answers.resources().services().services().stream()
                 .collect(Collectors.toMap(ServiceRecord::name, ServiceRecord::state));
         var unrecovered = answers.resources().instances().instances().stream()
-                .filter(one -> one.state().equals("failed")).map(Instance::service).collect(Collectors.toSet());
+                .filter(one -> one.is(InstanceState.FAILED)).map(Instance::service).collect(Collectors.toSet());
         return answers.facts().failures().stream()
                 .filter(one -> states.get(one.service()) == (one.givenUp() ? ServiceState.DISABLED
                         : ServiceState.STARTED))

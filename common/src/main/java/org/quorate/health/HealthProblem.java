@@ -31,13 +31,13 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         command = command == null ? List.of() : command;
     }
 
-    /** One with the usual remedy of its kind, that is not accepted. */
+    /** A problem that has the usual remedy of its kind, and is not accepted. */
     public HealthProblem(String kind, String severity, String subject, List<String> names, String title, String cause,
             String remedy, long sinceMs, String seenBy) {
         this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "", List.of());
     }
 
-    /** The same with this cause. */
+    /** This problem with this cause. */
     public HealthProblem because(String why) {
         return observed(why, sinceMs, seenBy);
     }
@@ -46,7 +46,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         return observed(cause, ms, seenBy);
     }
 
-    /** The same as that node has seen it. */
+    /** This problem as that node has seen it. */
     public HealthProblem seenBy(String node) {
         return observed(cause, sinceMs, node);
     }
@@ -56,7 +56,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
                 acceptedUntilMs, acceptedReason, command);
     }
 
-    /** The same with the remedy that fits the cluster's state. */
+    /** This problem with the remedy that fits the cluster's state. */
     HealthProblem advised(Remedy better, String... more) {
         var all = Stream.concat(names.stream(), Stream.of(more)).toList();
         String text = better.filled(all);
@@ -64,7 +64,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
                 List.of(more), acceptedUntilMs, acceptedReason, better.command(all));
     }
 
-    /** A notice if it is one of these warnings; else the same. */
+    /** This problem, made a notice if it is one of these accepted warnings. */
     HealthProblem unless(List<AcceptedWarning> accepted) {
         return accepted.stream().filter(one -> weight() == Severity.WARNING && one.covers(kind, names)).findFirst()
                 .map(one -> new HealthProblem(kind, Severity.NOTICE.text(), subject, names, title, cause, remedy,
@@ -84,6 +84,34 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     /** Whether it is of one of these kinds. */
     public boolean is(ProblemKind... kinds) {
         return Stream.of(kinds).anyMatch(one -> one.text().equals(kind));
+    }
+
+    /** The node on which a service has this problem. Only for the kinds that are about a service on one node. */
+    public String node() {
+        return namesOf(ProblemKind.OF_SERVICE_ON_NODE.toArray(ProblemKind[]::new)).get(1);
+    }
+
+    /** The path of the resource of a {@link ProblemKind#RESOURCE_PAUSED}. */
+    public String resource() {
+        return namesOf(ProblemKind.RESOURCE_PAUSED).get(1);
+    }
+
+    /** The device of a {@link ProblemKind#FENCE_DEVICE_UNTESTABLE}. */
+    public String device() {
+        return namesOf(ProblemKind.FENCE_DEVICE_UNTESTABLE).getFirst();
+    }
+
+    /** The settings that an {@link ProblemKind#INSTANCE_IMPAIRED} is about; may be empty. */
+    public List<String> settings() {
+        return namesOf(ProblemKind.INSTANCE_IMPAIRED).subList(2, names.size());
+    }
+
+    /** The meaning of a name depends on the kind, so another kind would give a wrong answer. */
+    private List<String> namesOf(ProblemKind... kinds) {
+        if (!is(kinds)) {
+            throw new IllegalStateException("a problem of the kind " + kind + " has no such name");
+        }
+        return names;
     }
 
     /** Its severity. */

@@ -11,6 +11,7 @@ import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.MissingUnfence;
@@ -30,8 +31,8 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
     }
 
     private Stream<HealthProblem> obstacles(MemberProbes member) {
-        var enabled = services.stream().filter(one -> !one.state().equals("disabled")).map(ClusterStatus.Service::name)
-                .collect(Collectors.toSet());
+        var enabled = services.stream().filter(one -> !one.isRecordedAs(ServiceState.DISABLED))
+                .map(ClusterStatus.Service::name).collect(Collectors.toSet());
         return member.obstacles().stream().filter(one -> one.service().isEmpty() || enabled.contains(one.service()))
                 .map(one -> (one.service().isEmpty() ? ProblemKind.of(one.kind()).ofNode(member.node())
                         : ProblemKind.of(one.kind()).ofService(one.service(), member.node()))
@@ -63,7 +64,7 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                         .since(check.sinceMillis()))
                 .forEach(problems::add);
         var lacks = byService(report.lacks());
-        services.stream().filter(one -> lacks.containsKey(one.name()) && !one.state().equals("disabled"))
+        services.stream().filter(one -> lacks.containsKey(one.name()) && !one.isRecordedAs(ServiceState.DISABLED))
                 .forEach(one -> problems.add(ProblemKind.NODE_LACKS.ofService(one.name(), node)
                         .because("it has no " + lacks.get(one.name()))));
         byService(report.atBoot()).forEach((service, files) ->

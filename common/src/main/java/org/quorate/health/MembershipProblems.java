@@ -74,7 +74,7 @@ record MembershipProblems(Survey survey) {
 
     private HealthProblem ofAbsent(ClusterStatus.Node node) {
         String observer = survey.best().node();
-        if (!node.state().equals("lost")) {
+        if (!node.lost()) {
             return ProblemKind.NODE_ABSENT.ofNode(node.name()).seenBy(observer);
         }
         // The last report of a node that lost power still has the observer as a member.

@@ -49,7 +49,7 @@ record OrderProblems(OrderFacts facts, Map<Integer, ClusterStatus.Node> nodes) {
     Stream<HealthProblem> ofReserved(List<ClusterStatus.Service> services) {
         var byName = services.stream().collect(Collectors.groupingBy(ClusterStatus.Service::name));
         return facts.reserved().stream().flatMap(one -> byName.getOrDefault(one.service().text(), List.of()).stream()
-                .filter(service -> service.frozen() && !service.state().equals("failed"))
+                .filter(service -> service.frozen() && !service.isRecordedAs(ServiceState.FAILED))
                 .map(service -> of(service, one)));
     }
 
@@ -58,7 +58,7 @@ record OrderProblems(OrderFacts facts, Map<Integer, ClusterStatus.Node> nodes) {
         if (!service.owner().isEmpty() && !isMember(reserved.node())) {
             return ProblemKind.SERVICE_UNKNOWN.ofService(service.name(), node).advised(remedy(reserved));
         }
-        var problem = service.state().equals("stopped")
+        var problem = service.isRecordedAs(ServiceState.STOPPED)
                 ? ProblemKind.SERVICE_DOWN.ofService(service.name()).since(service.sinceMs())
                 : ProblemKind.SERVICE_FROZEN.ofService(service.name());
         return problem.advised(remedy(reserved), node);

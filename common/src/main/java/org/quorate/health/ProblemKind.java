@@ -1,7 +1,9 @@
 package org.quorate.health;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -225,6 +227,12 @@ public enum ProblemKind {
             + " software again.";
     /** It is said always, since not every observer knows of an override: the nodes that it left out never do. */
     private static final String LINK_FIRST = "start an absent node only once it can reach every running node.";
+    /** The problems of a service on one node. Their second name is that node. */
+    static final Set<ProblemKind> OF_SERVICE_ON_NODE = EnumSet.of(STRAY_COPY, SERVICE_FAILED, SERVICE_UNKNOWN,
+            SERVICE_ABANDONED, CHECK_HANGS, INSTANCE_FAILED, NO_FIT_REPLICA, REPLICA_UNFIT, INSTANCE_IMPAIRED,
+            RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
+            NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
+            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED);
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
 
     private final Severity severity;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.ShortList;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
@@ -30,8 +31,8 @@ record ProofFindings(List<MemberProbes> members) {
         services.forEach(one -> needless.add(new Proof(Proof.SERVICE, one.name(), one.owner(), 0)));
         instances.stream().filter(one -> !one.canTakeOver())
                 .forEach(one -> needless.add(new Proof(Proof.SERVICE, one.service(), one.node(), 0)));
-        var running = services.stream().filter(one -> one.state().equals("started")).map(ClusterStatus.Service::name)
-                .collect(Collectors.toSet());
+        var running = services.stream().filter(one -> one.isRecordedAs(ServiceState.STARTED))
+                .map(ClusterStatus.Service::name).collect(Collectors.toSet());
         var provable = new Provable(config);
         var notices = new ArrayList<HealthProblem>();
         for (String node : telling) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.ServiceFacts;
 
@@ -107,7 +108,7 @@ public enum Remedy {
 
     private static HealthProblem forDependent(HealthProblem down, String root, ClusterStatus view) {
         boolean disabled = view.services().stream()
-                .anyMatch(one -> one.name().equals(root) && one.state().equals("disabled"))
+                .anyMatch(one -> one.name().equals(root) && one.isRecordedAs(ServiceState.DISABLED))
                 && view.evidence().findings().stream().noneMatch(one -> one.subject().equals(root)
                         && one.kind().equals(ProblemKind.SERVICE_GIVEN_UP.text()));
         return down.advised(disabled ? ENABLE_DEPENDENCY : AWAIT_DEPENDENCY, ProblemKind.typed(root));

@@ -16,8 +16,8 @@ record ReplicaProblems(List<ClusterStatus.Instance> instances) {
     }
 
     private static Stream<HealthProblem> of(List<ClusterStatus.Instance> service) {
-        var replicas = service.stream().filter(one -> one.role().equals("replica")).toList();
-        var primary = service.stream().filter(one -> one.role().equals("primary")).findFirst();
+        var replicas = service.stream().filter(ClusterStatus.Instance::replica).toList();
+        var primary = service.stream().filter(ClusterStatus.Instance::primary).findFirst();
         if (primary.isEmpty() || replicas.isEmpty()) {
             return Stream.empty();
         }

@@ -3,6 +3,8 @@ package org.quorate.health;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.InstanceState;
+import org.quorate.api.rgmanager.ServiceState;
 
 /** The problems that the states of services and instances show, in a partition with quorum. */
 record ServiceProblems(Survey survey) {
@@ -12,7 +14,7 @@ record ServiceProblems(Survey survey) {
             return Stream.of(ProblemKind.SERVICES_UNKNOWN.ofCluster().seenBy(view.node()));
         }
         var locked = Stream.of(ProblemKind.LOCKED.ofCluster()).filter(_ -> view.locked());
-        var instances = view.instances().stream().filter(one -> one.state().equals("failed"))
+        var instances = view.instances().stream().filter(one -> one.is(InstanceState.FAILED))
                 .map(one -> ProblemKind.INSTANCE_FAILED.ofService(one.service(), one.node()).because(one.note()));
         var reserved = view.evidence().findings().stream().filter(Remedy::isOfReserved).map(HealthProblem::subject)
                 .collect(Collectors.toSet());
@@ -23,14 +25,13 @@ record ServiceProblems(Survey survey) {
 
     private Optional<HealthProblem> of(ClusterStatus.Service service) {
         String name = service.name();
-        String state = survey.best().stateOf(service);
-        if (state.equals("unknown")) {
+        if (!survey.best().knows(service)) {
             return Optional.of(ProblemKind.SERVICE_UNKNOWN.ofService(name, service.owner()));
         }
         HealthProblem problem;
-        if (state.equals("failed")) {
+        if (service.isRecordedAs(ServiceState.FAILED)) {
             problem = ProblemKind.SERVICE_FAILED.ofService(name, service.lastOwner());
-        } else if (state.equals("stopped") && !isMoving(name) && !isAdded(name)) {
+        } else if (service.isRecordedAs(ServiceState.STOPPED) && !isMoving(name) && !isAdded(name)) {
             var kind = hasReplica(name) ? ProblemKind.NO_PRIMARY : ProblemKind.SERVICE_DOWN;
             problem = Remedy.forStopped(kind.ofService(name), service, survey.best());
         } else if (service.frozen()) {
@@ -38,10 +39,10 @@ record ServiceProblems(Survey survey) {
             return Optional.of(ProblemKind.SERVICE_FROZEN.ofService(name));
         } else if (service.partial()) {
             problem = ProblemKind.SERVICE_PARTIAL.ofService(name);
-        } else if (state.equals("started") || state.equals("disabled")) {
+        } else if (service.isRecordedAs(ServiceState.STARTED) || service.isRecordedAs(ServiceState.DISABLED)) {
             return Optional.empty();
         } else {
-            problem = ProblemKind.SERVICE_BUSY.ofService(name, state);
+            problem = ProblemKind.SERVICE_BUSY.ofService(name, service.state());
         }
         return Optional.of(problem.since(service.sinceMs()));
     }
@@ -52,7 +53,7 @@ record ServiceProblems(Survey survey) {
     }
 
     static HealthProblem aboutToStart(String service) {
-        return ProblemKind.SERVICE_BUSY.ofService(service, "stopped");
+        return ProblemKind.SERVICE_BUSY.ofService(service, ServiceState.STOPPED.text());
     }
 
     private boolean isAdded(String service) {
@@ -61,6 +62,6 @@ record ServiceProblems(Survey survey) {
 
     private boolean hasReplica(String service) {
         return survey.best().instances().stream()
-                .anyMatch(one -> one.service().equals(service) && one.state().equals("replica"));
+                .anyMatch(one -> one.service().equals(service) && one.is(InstanceState.REPLICA));
     }
 }

@@ -12,14 +12,21 @@ import java.util.List;
  */
 public record Prediction(Scenario scenario, String verdict, Votes votes, List<Unfenced> unfenced,
         List<Outcome> services, List<String> notes) {
+    /** The verdict when the outcome cannot be told. */
+    public static final String UNKNOWN = "unknown";
     /** The verdicts, each at the index of its exit status as a Nagios plugin. */
-    public static final List<String> VERDICTS = List.of("ok", "warning", "critical", "unknown");
+    public static final List<String> VERDICTS = List.of("ok", "warning", "critical", UNKNOWN);
 
     /** cmand's count. */
     public record Votes(boolean quorate, int present, int needed) {}
 
     /** A node that waits for a person; the reason is the text of a {@link Remark}. */
     public record Unfenced(String node, String reason) {}
+
+    /** Whether the fate of some service cannot be told, while nothing is certain to go down. */
+    public boolean undecided() {
+        return verdict.equals(UNKNOWN);
+    }
 
     /** A prediction with the verdict that follows from its parts. */
     public static Prediction of(Scenario scenario, Votes votes, List<Unfenced> unfenced, List<Outcome> services,
@@ -28,7 +35,7 @@ public record Prediction(Scenario scenario, String verdict, Votes votes, List<Un
         if (!votes.quorate() || services.stream().anyMatch(Outcome::goesDown)) {
             verdict = "critical";
         } else if (notes.contains(Remark.NO_RGMANAGER) || services.stream().anyMatch(one -> one.is(Fate.UNKNOWN))) {
-            verdict = "unknown";
+            verdict = UNKNOWN;
         } else if (!unfenced.isEmpty() || services.stream().anyMatch(one -> one.is(Fate.DOWN))) {
             verdict = "warning";
         }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.MemberState;
 import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgProtocol;
@@ -279,7 +280,7 @@ public final class Clusvcadm {
             return 1;
         }
         var node = member.flatMap(MemberName::node);
-        if (migrates && !node.orElseThrow().state().equals("Member")) {
+        if (migrates && !node.orElseThrow().is(MemberState.MEMBER)) {
             out.println("'" + node.get().name() + "' is offline");
             return 1;
         }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.MemberState;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
@@ -133,7 +134,7 @@ public final class FenceTool {
     }
 
     private static boolean allAreMembers(Cman cman) throws IOException {
-        return cman.nodes().nodes().stream().allMatch(node -> node.state().equals("Member"));
+        return cman.nodes().nodes().stream().allMatch(node -> node.is(MemberState.MEMBER));
     }
 
     /** Without a number {@code -w} waits as long as {@code -t} says, where 0 means for ever. */

@@ -176,6 +176,11 @@ public sealed interface CmanReply {
                     lastFencedHow, victim, List.of());
         }
 
+        /** Whether it is in this state. */
+        public boolean is(MemberState one) {
+            return one.text().equals(state);
+        }
+
         /** The same node with these links. */
         public Node withLinks(List<Link> two) {
             return new Node(id, name, state, incarnation, votes, expected, joinedAtMillis, addresses, lastFencedMillis,

@@ -1,7 +1,5 @@
 package org.quorate.api.rgmanager;
 
-import java.util.List;
-
 /**
  * The instance of a service on one node.
  *
@@ -20,6 +18,11 @@ public record Instance(ServiceName service, int node, String state, String score
 
     /** Whether it is known to run. */
     public boolean runs() {
-        return List.of("primary", "replica", "started").contains(state);
+        return is(InstanceState.PRIMARY) || is(InstanceState.REPLICA) || is(InstanceState.STARTED);
+    }
+
+    /** Whether it is in this state. */
+    public boolean is(InstanceState one) {
+        return one.text().equals(state);
     }
 }

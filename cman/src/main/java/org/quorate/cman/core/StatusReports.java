@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Member;
+import org.quorate.api.cman.MemberState;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
@@ -116,7 +117,8 @@ final class StatusReports {
         me.epoch().members().forEach(m -> ids.put(m.name(), m.id()));
         var rows = new ArrayList<CmanReply.Node>();
         if (me.device().registered()) {
-            rows.add(new CmanReply.Node(0, me.device().name(), me.device().alive() ? "Member" : "Dead", 0,
+            rows.add(new CmanReply.Node(0, me.device().name(),
+                    (me.device().alive() ? MemberState.MEMBER : MemberState.DEAD).text(), 0,
                     Math.max(me.device().votes(), 0), 0, 0, List.of(), 0, "", false));
         }
         ids.entrySet().stream()
@@ -148,7 +150,7 @@ final class StatusReports {
 
     private static String state(LocalMember me, Optional<Member> member) {
         return member.map(m -> me.knowledge().knowsCleanLeave(new Start(m.id(), m.name(), m.incarnation()))
-                        ? "Leaving" : "Member")
-                .orElse("Dead");
+                        ? MemberState.LEAVING : MemberState.MEMBER)
+                .orElse(MemberState.DEAD).text();
     }
 }

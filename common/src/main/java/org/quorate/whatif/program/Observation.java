@@ -32,7 +32,7 @@ public record Observation(ServiceModel.Origin origin, Optional<CmanReply.Status>
         return findings.stream()
                 .filter(one -> one.is(ProblemKind.NODE_LACKS, ProblemKind.SCRIPT_UNUSABLE, ProblemKind.NO_NETWORK))
                 .collect(Collectors.groupingBy(HealthProblem::subject, TreeMap::new, Collectors.collectingAndThen(
-                        Collectors.mapping(one -> one.names().get(1), Collectors.toCollection(TreeSet::new)),
+                        Collectors.mapping(HealthProblem::node, Collectors.toCollection(TreeSet::new)),
                         List::copyOf)));
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.MemberState;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.wire.pulse.SilentDaemon;
 
@@ -76,7 +77,7 @@ public sealed interface InternalReply {
 
         /** Whether cmand need be asked at all: only a node that is absent can be left out. */
         public static boolean arePossible(List<CmanReply.Node> nodes) {
-            return nodes.stream().anyMatch(node -> node.id() > 0 && node.state().equals("Dead"));
+            return nodes.stream().anyMatch(node -> node.id() > 0 && node.is(MemberState.DEAD));
         }
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.conga.legacy;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.Element;
@@ -26,7 +27,7 @@ public final class StatusXml {
 
     private static String node(NodeConfig node, NodeStatus status) {
         String name = node.name();
-        var member = status.nodes().stream().filter(one -> one.name().equals(name) && one.state().equals("member"))
+        var member = status.nodes().stream().filter(one -> one.name().equals(name) && one.member())
                 .findFirst();
         return Xml.element("node", "", "name", name, "nodeid", node.id(),
                 "votes", node.votes(), "online", member.isPresent(), "clustered", member.isPresent(),
@@ -38,7 +39,8 @@ public final class StatusXml {
         boolean manual = root.children("rm").flatMap(rm -> rm.children(name.type())).anyMatch(one ->
                 one.attribute("name", "").equals(name.name()) && !one.attribute("autostart", "1").matches("[1-9].*"));
         return Xml.element("service", "", "name", name.name(), "nodename", service.owner(),
-                "running", service.state().equals("started"), "failed", service.state().equals("failed"),
+                "running", service.isRecordedAs(ServiceState.STARTED),
+                "failed", service.isRecordedAs(ServiceState.FAILED),
                 "autostart", !manual, "vm", name.type().equals("vm"),
                 "time_since_transition", secondsSince(service.sinceMs()));
     }

@@ -111,7 +111,7 @@ final class Cluster implements Closeable {
             }
         });
         var running = reports.values().stream().flatMap(report -> report.status().tasks().stream())
-                .filter(task -> task.state().equals("running")).map(Task::operation).toList();
+                .filter(Task::running).map(Task::operation).toList();
         return new Survey(best.view(), answers, silent, true,
                 running.stream().map(Operation::subject).collect(Collectors.toSet()),
                 running.stream().anyMatch(operation -> operation.action().equals("join")));

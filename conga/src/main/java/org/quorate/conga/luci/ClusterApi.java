@@ -86,7 +86,7 @@ final class ClusterApi {
 
     private void stop(Exchange call) throws IOException {
         var cluster = clusters.of(call);
-        var members = cluster.state().status().nodes().stream().filter(node -> node.state().equals("member"))
+        var members = cluster.state().status().nodes().stream().filter(ClusterStatus.Node::member)
                 .map(ClusterStatus.Node::name).toList();
         RicciClient.stopServices(members.stream().map(cluster::on).toList(), call.user());
         for (String node : members) {

@@ -175,7 +175,7 @@ final class MembershipApi {
     /** A fresh machine that joins under a victim's name would release the services that the old one may still run. */
     static void requireVacant(NodeStatus status, String node) {
         if (!status.quorum().quorate()
-                || status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.state().equals("offline"))) {
+                || status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.offline())) {
             throw ApiException.conflict("a new machine can become " + node + " only in a quorate cluster that has this"
                     + " node, and after any old machine has left or was fenced");
         }

@@ -72,10 +72,10 @@ final class Timeline {
         var before = latest.get("node " + node.name());
         String was = before == null ? "" : before.state();
         // At a cluster's start, a node that has not joined yet is a victim too, but nobody has lost it.
-        if (node.state().equals("lost") && (was.isEmpty() || was.equals("offline"))) {
+        if (node.lost() && (was.isEmpty() || was.equals("offline"))) {
             return List.of("offline");
         }
-        boolean fenced = was.equals("lost") && node.state().equals("offline") && node.fencedAtMs() > 0;
+        boolean fenced = was.equals("lost") && node.offline() && node.fencedAtMs() > 0;
         return fenced ? List.of("fenced", "offline") : List.of(node.state());
     }
 

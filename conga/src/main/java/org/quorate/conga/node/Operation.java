@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.command.Verb;
 import org.quorate.conga.host.PackageSet;
@@ -95,7 +96,7 @@ public record Operation(String action, String subject, String target) {
     public void requireFailedOnTarget(NodeStatus status) {
         String name = ServiceName.parse(named()).text();
         var failed = status.services().stream()
-                .filter(one -> one.name().equals(name) && status.stateOf(one).equals("failed")).findFirst()
+                .filter(one -> one.name().equals(name) && status.view().is(one, ServiceState.FAILED)).findFirst()
                 .orElseThrow(() -> ApiException.conflict(subject + " is not known to have failed; check its state"));
         if (!failed.lastOwner().equals(target)) {
             throw ApiException.conflict(subject + " has failed on " + failed.lastOwner()

@@ -30,9 +30,9 @@ final class Metrics {
         out.gauge("config_version", "The active config_version.", status.configVersion());
         Function<ClusterStatus.Node, String> node = one -> label("node", one.name());
         out.gauges("node_member", "Whether a node is a member.", status.nodes(), node,
-                one -> bit(one.state().equals("member")));
+                one -> bit(one.member()));
         out.gauges("node_awaiting_fence", "Whether a node has failed and is not fenced yet.", status.nodes(), node,
-                one -> bit(one.state().equals("lost")));
+                one -> bit(one.lost()));
         out.links(linked);
         Function<ClusterStatus.Service, String> service = one -> label("service", one.name());
         out.gauges("service_state", "A service's state and owner, as labels.", status.services(),
@@ -56,12 +56,12 @@ final class Metrics {
         gauges("instance_state", "The state of a service's instance on a node, as a label.", all,
                 one -> where.apply(one) + "," + label("state", one.state()), _ -> 1);
         gauges("instance_role", "The role of an instance in a service with a primary, as a label.",
-                all.stream().filter(one -> !one.role().isEmpty()).toList(),
+                all.stream().filter(ClusterStatus.Instance::hasRole).toList(),
                 one -> where.apply(one) + "," + label("role", one.role()), _ -> 1);
         gauges("instance_score", "The promotion score of an instance.",
                 all.stream().filter(one -> !one.score().isEmpty()).toList(), where, one -> Long.parseLong(one.score()));
         gauges("instance_can_take_over", "Whether a replica could be promoted now.",
-                all.stream().filter(one -> one.role().equals("replica")).toList(), where,
+                all.stream().filter(ClusterStatus.Instance::replica).toList(), where,
                 one -> bit(one.canTakeOver()));
         gauges("instance_lag_bytes", "How far a replica is behind its primary.",
                 all.stream().filter(one -> one.lagBytes() >= 0).toList(), where, ClusterStatus.Instance::lagBytes);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.MemberState;
 import org.quorate.wire.internal.Exclusion;
 
 /** The output of {@code cman_tool status}, exact to the trailing space: scripts read it. */
@@ -47,7 +48,7 @@ public final class CmanStatusText {
         line(text, "Node addresses: " + each(nodes.stream().filter(node -> node.id() == status.nodeId()).findFirst()
                 .map(own -> LinkText.withSecond(status.addresses(), own)).orElse(status.addresses())));
         var disallowed = nodes.stream()
-                .filter(n -> n.state().equals("Disallowed"))
+                .filter(n -> n.is(MemberState.DISALLOWED))
                 .map(CmanReply.Node::name)
                 .toList();
         if (!disallowed.isEmpty()) {

@@ -2,7 +2,9 @@ package org.quorate.tools.cman;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanReply;
+import org.quorate.api.cman.MemberState;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
 
@@ -32,7 +34,7 @@ public final class NodesText {
     /** The table. */
     public String table(List<CmanReply.Node> nodes) {
         var text = new StringBuilder();
-        long disallowed = nodes.stream().filter(n -> n.state().equals("Disallowed")).count();
+        long disallowed = nodes.stream().filter(n -> n.is(MemberState.DISALLOWED)).count();
         if (disallowed > 0) {
             text.append("NOTE: There are ").append(disallowed).append(" disallowed nodes,\n")
                     .append("      members list may seem inconsistent across the cluster\n");
@@ -100,13 +102,12 @@ public final class NodesText {
     }
 
     private static char letter(CmanReply.Node node) {
-        return switch (node.state()) {
+        return Stream.of(MemberState.values()).filter(node::is).findFirst().map(state -> switch (state) {
             // A node that leaves is a member until it is gone.
-            case "Member", "Leaving" -> 'M';
-            case "Dead", "Joining" -> 'X';
-            case "Disallowed" -> 'd';
-            default -> '?';
-        };
+            case MEMBER, LEAVING -> 'M';
+            case DEAD, JOINING -> 'X';
+            case DISALLOWED -> 'd';
+        }).orElse('?');
     }
 
     private String joined(CmanReply.Node node) {

@@ -8,6 +8,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Instance;
+import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
@@ -127,7 +128,7 @@ public final class ClustatText {
     }
 
     private String ownerOf(ServiceRecord service) {
-        var everywhere = view.instancesOf(service).stream().filter(instance -> instance.state().equals("started"))
+        var everywhere = view.instancesOf(service).stream().filter(instance -> instance.is(InstanceState.STARTED))
                 .map(instance -> view.nameOf(instance.node())).toList();
         if (!everywhere.isEmpty()) {
             return String.join(" ", everywhere);

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
+import org.quorate.api.cman.MemberState;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.RgEvent;
@@ -41,7 +42,6 @@ import org.quorate.wire.server.StatusSocket;
 public record ClusterView(CmanReply.Status status, List<Node> members, Optional<List<ServiceRecord>> services,
         List<Instance> instances, boolean ready, boolean silent) {
     private static final Duration ANSWER = Duration.ofSeconds(10);
-    private static final String MEMBER = "Member";
     private static final String MANAGERS = "rgmanager";
     private static final String FENCE_DOMAIN = "fence";
 
@@ -122,7 +122,7 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
         int master = managers.master();
         for (var node : nodes) {
             boolean manager = managers.nodes().contains(node.id());
-            members.add(new Node(node.id(), node.name(), node.state().equals(MEMBER), node.id() == status.nodeId(),
+            members.add(new Node(node.id(), node.name(), node.is(MemberState.MEMBER), node.id() == status.nodeId(),
                     false, manager, manager && node.id() == master, manager && master != 0 && node.id() != master,
                     node.id() == 0, managers.maintained().contains(node.id()), node.links()));
         }

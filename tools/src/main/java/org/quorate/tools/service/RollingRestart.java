@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.time.Clock;
 import org.quorate.whatif.Plan;
@@ -25,7 +27,6 @@ public record RollingRestart(String program, String service, Status status, Requ
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static final Duration LOOK = Duration.ofMillis(250);
-    private static final List<String> RUNNING = List.of("primary", "replica", "started");
 
     /** Reads the cluster's status. */
     @FunctionalInterface
@@ -91,7 +92,7 @@ public record RollingRestart(String program, String service, Status status, Requ
     }
 
     private static List<Plan.Step> restarts(List<ClusterStatus.Instance> instances, boolean primary) {
-        return instances.stream().filter(one -> one.role().equals("primary") == primary)
+        return instances.stream().filter(one -> one.primary() == primary)
                 .map(one -> new Plan.Step(Plan.Action.RESTART, one.service(), one.node())).toList();
     }
 
@@ -109,7 +110,7 @@ public record RollingRestart(String program, String service, Status status, Requ
         var deadline = Clock.MONOTONIC.now().plus(patience);
         for (var now = status.read(); !hasRecovered(before, running(service, now)); now = status.read()) {
             var rows = now.instances().stream().filter(one -> one.service().equals(service)).toList();
-            if (!Clock.MONOTONIC.now().isBefore(deadline) || rows.stream().anyMatch(one -> one.state().equals("failed")
+            if (!Clock.MONOTONIC.now().isBefore(deadline) || rows.stream().anyMatch(one -> one.is(InstanceState.FAILED)
                     && before.stream().anyMatch(old -> old.node().equals(one.node())))) {
                 rows.forEach(one ->
                         err.println(program + ": " + one.node() + ": " + one.state() + " " + one.note()));
@@ -120,8 +121,8 @@ public record RollingRestart(String program, String service, Status status, Requ
         var now = status.read();
         // It has come back with its former settings, and so would the others.
         var refusal = now.evidence().findings().stream().filter(one -> one.is(ProblemKind.INSTANCE_IMPAIRED)
-                && one.subject().equals(service) && one.names().get(1).equals(step.node())
-                && one.names().lastIndexOf(ServiceFacts.Finding.FILES) > 1).findFirst();
+                && one.subject().equals(service) && one.node().equals(step.node())
+                && one.settings().contains(ServiceFacts.Finding.FILES)).findFirst();
         if (refusal.isPresent()) {
             err.println(program + ": " + step.node() + ": " + refusal.get().cause());
             throw new Stopped(1);
@@ -136,13 +137,12 @@ public record RollingRestart(String program, String service, Status status, Requ
     }
 
     private static List<ClusterStatus.Instance> running(String service, ClusterStatus now) {
-        return now.instances().stream().filter(one -> one.service().equals(service) && RUNNING.contains(one.state()))
-                .toList();
+        return now.instances().stream().filter(one -> one.service().equals(service) && one.runs()).toList();
     }
 
     /** The nodes whose instances have settings that need a restart. */
     public static List<String> waitingForRestart(String service, ClusterStatus now) {
-        return now.evidence().findings().stream().filter(one -> one.kind().equals(ProblemKind.RESTART_PENDING.text())
-                && one.subject().equals(service)).map(one -> one.names().get(1)).toList();
+        return now.evidence().findings().stream().filter(one -> one.is(ProblemKind.RESTART_PENDING)
+                && one.subject().equals(service)).map(HealthProblem::node).toList();
     }
 }

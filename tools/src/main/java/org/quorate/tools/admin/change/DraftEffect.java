@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
@@ -90,7 +91,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
                 .filter(one -> !ServiceSettings.autostarts(one.definition().attribute("autostart", "1")))
                 .map(ServiceSettings::name).collect(Collectors.toCollection(HashSet::new));
         status.services().forEach(one -> disabled.remove(one.name()));
-        status.services().stream().filter(one -> status.stateOf(one).equals("disabled"))
+        status.services().stream().filter(one -> status.is(one, ServiceState.DISABLED))
                 .forEach(one -> disabled.add(one.name()));
         return disabled;
     }

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
@@ -30,7 +31,7 @@ record DraftFaults(List<DraftTest> members) {
     /** Has the members test a draft. */
     static DraftFaults ask(Paths paths, byte[] draft, ClusterStatus status) throws IOException {
         var owners = status.services().stream()
-                .filter(one -> status.stateOf(one).equals("started") && !one.partial() && !one.frozen())
+                .filter(one -> status.is(one, ServiceState.STARTED) && !one.partial() && !one.frozen())
                 .collect(Collectors.toMap(ClusterStatus.Service::name, ClusterStatus.Service::owner));
         try {
             return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)

@@ -90,7 +90,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                                 || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.runsUnattended())
                         .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
                                 one.goesDown(), List.of(PredictionReport.line(one)))).toList(),
-                prediction.verdict().equals("unknown") ? List.of("the effect on some services is unknown") : List.of());
+                prediction.undecided() ? List.of("the effect on some services is unknown") : List.of());
         return effect.and(of(prediction.votes()));
     }
 

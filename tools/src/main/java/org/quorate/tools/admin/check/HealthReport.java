@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
@@ -114,7 +115,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
 
     private String inWords(Proof proof) {
         boolean runs = status.services().stream().anyMatch(one -> one.name().equals(proof.subject())
-                && one.owner().equals(proof.node()) && one.state().equals("started"));
+                && one.owner().equals(proof.node()) && one.isRecordedAs(ServiceState.STARTED));
         String when = proof.node() + (runs ? " now" : " " + age(proof.atMs()) + " ago");
         return "proven: " + switch (proof.kind()) {
             case Proof.SERVICE -> Names.shortName(proof.subject()) + (runs ? " runs on " : " ran on ") + when;
@@ -124,7 +125,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     }
 
     private String summary(int accepted) {
-        long running = status.services().stream().filter(one -> status.stateOf(one).equals("started")).count();
+        long running = status.services().stream().filter(one -> status.is(one, ServiceState.STARTED)).count();
         return status.cluster() + " is well" + (accepted == 0 ? "" : ", but for accepted warnings: " + accepted)
                 + "; nodes: " + status.nodes().size() + ", services running: " + running + " of "
                 + status.services().size() + ", notices: " + (health.problems().size() - accepted)
@@ -144,7 +145,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     private Optional<String> fenceTests() {
         long tested = status.evidence().fenceTestedMs();
         var untestable = health.problems().stream().filter(one -> one.is(ProblemKind.FENCE_DEVICE_UNTESTABLE))
-                .map(one -> one.names().getFirst()).collect(Collectors.joining(", "));
+                .map(HealthProblem::device).collect(Collectors.joining(", "));
         if (!untestable.isEmpty()) {
             return Optional.of("fence devices that cannot be tested: " + untestable
                     + (tested > 0 ? "; the others tested " + age(tested) + " ago" : ""));

@@ -27,7 +27,7 @@ record Confirmation(ActiveConfig active, String node, Duration patience) {
         }
         boolean paused = status.isHandsOff(node);
         String pause = paused ? " It is paused, so its services wait for 'quorate resume " + node + "'." : "";
-        if (status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.state().equals("lost"))) {
+        if (status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.lost())) {
             active.quorateStatus();
             return PlannedChange.none(node + " does not have to be fenced." + pause);
         }

@@ -100,7 +100,7 @@ public final class FenceCommand {
             var change = new ConfigChange(active, draft, "quorate fence set").plan();
             var status = active.status();
             // The device of a node that was shut down may have no power either.
-            var offline = status.nodes().stream().filter(one -> one.state().equals("offline"))
+            var offline = status.nodes().stream().filter(ClusterStatus.Node::offline)
                     .map(ClusterStatus.Node::name).toList();
             return !change.changes() ? change : change.with(DeviceStatus.ask(paths,
                             ClusterConfig.despiteErrors(draft.names().root()), (name, plug) ->

@@ -147,7 +147,7 @@ public final class NodeChanges {
             throw new IOException(node + " is paused, so its services run without its daemons; first run"
                     + " 'quorate resume " + node + "'");
         }
-        if (status.nodes().stream().anyMatch(one -> one.name().equals(node) && one.state().equals("lost"))) {
+        if (status.nodes().stream().anyMatch(one -> one.name().equals(node) && one.lost())) {
             throw new IOException(node + " has failed and is not fenced yet; 'quorate status' says what to do");
         }
     }

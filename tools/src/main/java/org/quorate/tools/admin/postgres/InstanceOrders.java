@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.Touched;
 import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.health.ClusterStatus;
@@ -112,7 +113,7 @@ final class InstanceOrders {
         String node = target.node();
         orders.setValue(node, attribute, order.text(record));
         try {
-            if (target.state().equals("failed")) {
+            if (target.is(InstanceState.FAILED)) {
                 orders.take(new Plan.Step(Plan.Action.CONVALESCE, service, node), progress);
             }
             TAKING.require(() -> orders.value(node, attribute).isEmpty() ? Optional.empty() : Optional.of(node
@@ -144,12 +145,12 @@ final class InstanceOrders {
     private ClusterStatus.Instance instanceOn(String node) throws IOException {
         active.node(node);
         return instances.stream().filter(one -> one.node().equals(node)
-                && (!one.role().isEmpty() || one.state().equals("failed"))).findFirst().orElseThrow(() ->
+                && (one.hasRole() || one.is(InstanceState.FAILED))).findFirst().orElseThrow(() ->
                         new IOException(typed + " has no running instance on " + node + "; 'quorate status' says why"));
     }
 
     private Optional<String> primary() {
-        return instances.stream().filter(one -> one.role().equals("primary")).map(ClusterStatus.Instance::node)
+        return instances.stream().filter(ClusterStatus.Instance::primary).map(ClusterStatus.Instance::node)
                 .findFirst();
     }
 

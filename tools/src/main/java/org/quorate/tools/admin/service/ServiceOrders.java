@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
@@ -40,10 +42,10 @@ public final class ServiceOrders {
 
     /** Moves the service, or starts it if it has failed. One that an administrator has stopped stays so. */
     public PlannedChange bringTo(String node) throws IOException {
-        if (isIn("disabled") && !isGivenUp()) {
+        if (isIn(ServiceState.DISABLED) && !isGivenUp()) {
             return PlannedChange.none(name + " is stopped.");
         }
-        return isGivenUp() || isIn("stopped") ? start(Optional.of(node)) : move(Optional.of(node));
+        return isGivenUp() || isIn(ServiceState.STOPPED) ? start(Optional.of(node)) : move(Optional.of(node));
     }
 
     private boolean isGivenUp() {
@@ -53,7 +55,7 @@ public final class ServiceOrders {
 
     PlannedChange start(Optional<String> node) throws IOException {
         var step = step(Plan.Action.ENABLE, node);
-        if (isIn("started")) {
+        if (isIn(ServiceState.STARTED)) {
             return (node.isPresent() ? move(node) : PlannedChange.none(name + " is started already."))
                     .then(storing(step(Plan.Action.ENABLE, Optional.empty())));
         }
@@ -64,7 +66,7 @@ public final class ServiceOrders {
 
     /** The order is given also to a disabled service, since its recovery policy may have disabled it. */
     PlannedChange stop() throws IOException {
-        boolean runs = !isIn("disabled") || isGivenUp();
+        boolean runs = !isIn(ServiceState.DISABLED) || isGivenUp();
         var step = step(Plan.Action.DISABLE, Optional.empty());
         return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
@@ -76,7 +78,7 @@ public final class ServiceOrders {
 
     /** The administrator's word that a service whose stop keeps failing does not run. */
     PlannedChange confirmStopped() throws IOException {
-        if (!isIn("failed") && instances().stream().noneMatch(one -> one.state().equals("failed"))) {
+        if (!isIn(ServiceState.FAILED) && instances().stream().noneMatch(one -> one.is(InstanceState.FAILED))) {
             throw new WrongInput(name + " has not failed to stop; leave out '--stopped'");
         }
         return confirming(active, name, List.of(name.text()));
@@ -111,7 +113,8 @@ public final class ServiceOrders {
 
     PlannedChange move(Optional<String> node) throws IOException {
         var change = moveOneWay(node);
-        return record().map(ClusterStatus.Service::owner).filter(owner -> isIn("started") && !owner.isEmpty())
+        return record().map(ClusterStatus.Service::owner)
+                .filter(owner -> isIn(ServiceState.STARTED) && !owner.isEmpty())
                 .map(owner -> change.undoneBy(paths -> anew(paths).moveBack(owner),
                         "service", "move", Names.shortName(name.text()), owner)).orElse(change);
     }
@@ -131,7 +134,7 @@ public final class ServiceOrders {
             try {
                 var now = active.status();
                 return recordIn(now).filter(_ -> now.servicesKnown()).map(one -> new PlannedChange.Whereabouts(
-                        now.stateOf(one).equals("started") && node.map(one.owner()::equals).orElse(true),
+                        now.is(one, ServiceState.STARTED) && node.map(one.owner()::equals).orElse(true),
                         record().map(old -> describe(old, status)).equals(Optional.of(describe(one, now))),
                         describe(one, now)));
             } catch (IOException unknown) {
@@ -142,13 +145,12 @@ public final class ServiceOrders {
 
     private static String describe(ClusterStatus.Service service, ClusterStatus in) {
         String where = service.owner().isEmpty() ? "" : " on " + service.owner();
-        return service.name() + switch (in.stateOf(service)) {
-            case "started" -> " runs" + where;
-            case "unknown" -> " was last" + where + ", which has failed";
-            case "disabled" -> " is stopped";
-            case "stopped" -> " is down";
-            default -> " is " + service.state() + where;
-        };
+        if (!in.knows(service)) {
+            return service.name() + " was last" + where + ", which has failed";
+        }
+        return service.name() + (service.isRecordedAs(ServiceState.STARTED) ? " runs" + where
+                : service.isRecordedAs(ServiceState.DISABLED) ? " is stopped"
+                : service.isRecordedAs(ServiceState.STOPPED) ? " is down" : " is " + service.state() + where);
     }
 
     /** The orders to this service, by the state that the cluster has by then. */
@@ -157,12 +159,12 @@ public final class ServiceOrders {
     }
 
     private PlannedChange moveOneWay(Optional<String> node) throws IOException {
-        boolean migrates = name.type().equals("vm") && node.isPresent() && isIn("started");
+        boolean migrates = name.type().equals("vm") && node.isPresent() && isIn(ServiceState.STARTED);
         var step = step(migrates ? Plan.Action.MIGRATE : Plan.Action.RELOCATE, node);
-        if (isIn("started") && node.equals(record().map(ClusterStatus.Service::owner))) {
+        if (isIn(ServiceState.STARTED) && node.equals(record().map(ClusterStatus.Service::owner))) {
             return PlannedChange.none(name + " runs on " + node.orElseThrow() + " already.");
         }
-        if (isIn("disabled")) {
+        if (isIn(ServiceState.DISABLED)) {
             throw new IOException(name + " is stopped; 'quorate service start' takes a node too");
         }
         return PlannedChange.of(effectOf(step), progress -> {
@@ -181,7 +183,7 @@ public final class ServiceOrders {
         }
         if (instances().isEmpty()) {
             // RHCS's restart of a disabled service would try only this node.
-            return isIn("disabled") ? start(Optional.empty())
+            return isIn(ServiceState.DISABLED) ? start(Optional.empty())
                     : active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
         return restartInTurn(!RollingRestart.waitingForRestart(name.text(), status).isEmpty());
@@ -235,7 +237,7 @@ public final class ServiceOrders {
         var steps = new ArrayList<>(List.of(step(Plan.Action.RESET_FAILURES, node)));
         var asked = Effect.NONE.noting("The restarts and failed starts of " + name + " are forgotten.");
         for (var instance : instances()) {
-            if (instance.state().equals("failed") && node.map(instance.node()::equals).orElse(true)) {
+            if (instance.is(InstanceState.FAILED) && node.map(instance.node()::equals).orElse(true)) {
                 steps.add(step(Plan.Action.CONVALESCE, Optional.of(instance.node())));
                 asked = asked.noting("The failed instance on " + instance.node() + " is tried again.");
             }
@@ -255,8 +257,8 @@ public final class ServiceOrders {
     PlannedChange overrule(String node) throws IOException {
         var change = active.planned(List.of(step(Plan.Action.OVERRULE, Optional.of(node))));
         var findings = status.evidence().findings().stream().filter(one -> one.subject().equals(name.text())
-                && one.names().contains(node) && one.is(ProblemKind.STRAY_COPY, ProblemKind.POSSIBLE_COPY,
-                        ProblemKind.PROBE_FAILED, ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED));
+                && one.is(ProblemKind.STRAY_COPY, ProblemKind.POSSIBLE_COPY, ProblemKind.PROBE_FAILED,
+                        ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED) && one.node().equals(node));
         return change.with(findings.map(one -> Effect.NONE.noting("This finding will not count, until it ends: "
                         + one.title() + (one.cause().isEmpty() ? "." : " (" + one.cause() + ")."))
                 .noting("If it is a copy, " + name + " can run twice, and its data can be destroyed."))
@@ -338,8 +340,8 @@ public final class ServiceOrders {
         return state.services().stream().filter(one -> one.name().equals(name.text())).findFirst();
     }
 
-    private boolean isIn(String state) {
-        return record().map(status::stateOf).equals(Optional.of(state));
+    private boolean isIn(ServiceState state) {
+        return record().filter(one -> status.is(one, state)).isPresent();
     }
 
     private boolean isFrozen() {

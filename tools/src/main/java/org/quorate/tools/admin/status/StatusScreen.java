@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
@@ -110,7 +111,7 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
     private List<String> row(ClusterStatus.Node node) {
         boolean self = node.name().equals(report.status().node());
         // Only the local rgmanager knows of the others.
-        boolean unmanaged = node.state().equals("member") && !node.rgmanager()
+        boolean unmanaged = node.member() && !node.rgmanager()
                 && (self || report.status().servicesKnown());
         return List.of(node.name(), node.state(), notes(self ? "this node" : "",
                 node.maintenance() ? "drained" : "", report.status().isHandsOff(node.name()) ? "paused" : "",
@@ -120,7 +121,7 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
     private List<String> services() {
         var status = report.status();
         var removed = found(ProblemKind.SERVICE_ABANDONED)
-                .map(one -> List.of(Names.shortName(one.subject()), "removed", detail(one), "may still run")).toList();
+                .map(one -> List.of(Names.shortName(one.subject()), "removed", one.node(), "may still run")).toList();
         if (!status.servicesKnown() || status.services().isEmpty() && removed.isEmpty()) {
             return List.of("", status.servicesKnown() ? "There are no services; 'quorate service add' adds one."
                     : "The services are not known on this node.");
@@ -131,7 +132,7 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
         var folded = new TreeMap<String, Integer>();
         for (var service : status.services()) {
             var row = row(service);
-            if (folds && row.get(1).equals("started") && row.getLast().isEmpty()
+            if (folds && status.is(service, ServiceState.STARTED) && row.getLast().isEmpty()
                     && !instances.containsKey(service.name())) {
                 folded.merge(service.owner(), 1, Integer::sum);
             } else {
@@ -151,9 +152,9 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
     }
 
     private String orders(ClusterStatus.Service service) {
-        return Stream.of(found(ProblemKind.RESOURCE_PAUSED, service).map(one -> detail(one) + " paused"),
+        return Stream.of(found(ProblemKind.RESOURCE_PAUSED, service).map(one -> one.resource() + " paused"),
                         found(ProblemKind.UPDATE_PENDING, service).limit(1).map(_ -> "update pending"),
-                        found(ProblemKind.SERVICE_BANNED, service).map(ban -> "banned from " + detail(ban)
+                        found(ProblemKind.SERVICE_BANNED, service).map(ban -> "banned from " + ban.node()
                                 + (endOf(ban).isEmpty() ? "" : " until " + endOf(ban))))
                 .flatMap(some -> some).collect(Collectors.joining(", "));
     }
@@ -165,11 +166,6 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
 
     private Stream<HealthProblem> found(ProblemKind kind, ClusterStatus.Service service) {
         return found(kind).filter(one -> one.subject().equals(service.name()));
-    }
-
-    /** The resource or node that the problem of a service names. */
-    private static String detail(HealthProblem problem) {
-        return problem.names().get(1);
     }
 
     private static String endOf(HealthProblem ban) {
@@ -217,7 +213,7 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
         return colour ? "\033[" + paint.code + "m" + word + "\033[0m" : word;
     }
 
-    /** The same for programs. */
+    /** The report as JSON, for programs. */
     public String json() {
         var status = report.status();
         var quorum = status.quorum();
@@ -237,10 +233,11 @@ record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<R
                 "services", status.services().stream().map(one -> JsonText.object("name", one.name(),
                         "state", status.stateOf(one), "node", one.owner(), "paused", one.frozen(),
                         "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs(),
-                        "pausedResources", found(ProblemKind.RESOURCE_PAUSED, one).map(StatusScreen::detail).toList(),
+                        "pausedResources",
+                        found(ProblemKind.RESOURCE_PAUSED, one).map(HealthProblem::resource).toList(),
                         "updatePending", found(ProblemKind.UPDATE_PENDING, one).findAny().isPresent(),
                         "bans", found(ProblemKind.SERVICE_BANNED, one)
-                                .map(ban -> JsonText.object("node", detail(ban), "until", endOf(ban))).toList()))
+                                .map(ban -> JsonText.object("node", ban.node(), "until", endOf(ban))).toList()))
                         .toList(),
                 "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
                         "node", one.node(), "state", one.state(), "role", one.role(),

@@ -49,7 +49,8 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
         try {
             var active = ActiveConfig.read(paths);
             var provable = new Provable(active.config());
-            watch = new OutageWatch(active.status().services().stream().filter(one -> one.state().equals("started")
+            watch = new OutageWatch(active.status().services().stream()
+                    .filter(one -> one.isRecordedAs(ServiceState.STARTED)
                             && provable.service(one.name()).filter(ServiceSettings::hasOwner).isPresent())
                     .collect(Collectors.toMap(ClusterStatus.Service::name, ClusterStatus.Service::owner)));
             try (var _ = subscribe(active.config(), watch)) {
@@ -141,7 +142,7 @@ record StepActions(Paths paths, WalkRequest request, Journal journal, SettleWait
 
     private static Optional<String> catchingUp(WalkStep step, ClusterStatus status) {
         return status.instances().stream().filter(one -> one.service().equals(step.subject())
-                        && one.node().equals(step.node()) && one.role().equals("replica") && !one.canTakeOver())
+                        && one.node().equals(step.node()) && one.replica() && !one.canTakeOver())
                 .findFirst().map(one -> one.node() + " cannot take over yet: " + one.note());
     }
 

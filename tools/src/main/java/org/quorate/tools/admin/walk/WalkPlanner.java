@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.ShortList;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.placement.ServiceSettings;
@@ -59,7 +60,7 @@ final class WalkPlanner {
     }
 
     private Stream<ClusterStatus.Service> owned() {
-        return status.services().stream().filter(one -> one.state().equals("started") && !one.frozen()
+        return status.services().stream().filter(one -> one.isRecordedAs(ServiceState.STARTED) && !one.frozen()
                 && provable.service(one.name()).filter(ServiceSettings::hasOwner).isPresent());
     }
 

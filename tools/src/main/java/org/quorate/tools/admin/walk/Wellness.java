@@ -24,7 +24,7 @@ record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
         return first(HealthReport.of(paths, DAEMON_LIMIT, System.currentTimeMillis()).health().problems());
     }
 
-    /** The same while a node is drained. The failure of a second node is not predicted then. */
+    /** The obstacle to the next step while this node is drained. A second node's failure is not predicted then. */
     Optional<String> obstacleWithout(String node) {
         return first(HealthReport.ofPresent(paths, DAEMON_LIMIT,
                 System.currentTimeMillis()).health().problems().stream()
@@ -33,7 +33,7 @@ record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
 
     Optional<String> first(List<HealthProblem> problems) {
         var retried = problems.stream().filter(one -> one.is(ProblemKind.START_FAILED) && journal.steps()
-                .contains(new WalkStep(WalkStep.Kind.MOVE, one.names().get(1), one.subject()))).toList();
+                .contains(new WalkStep(WalkStep.Kind.MOVE, one.node(), one.subject()))).toList();
         var services = retried.stream().map(HealthProblem::subject).toList();
         return problems.stream().filter(one -> one.weight() != Severity.NOTICE && !retried.contains(one)
                         && !one.is(ProblemKind.WALK_UNFINISHED)

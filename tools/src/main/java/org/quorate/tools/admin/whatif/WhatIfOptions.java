@@ -61,7 +61,7 @@ public final class WhatIfOptions {
             return report.exitStatus();
         } catch (IOException failed) {
             out.println(PredictionReport.failure(Errno.inWords(failed), json));
-            return Prediction.VERDICTS.indexOf("unknown");
+            return Prediction.VERDICTS.indexOf(Prediction.UNKNOWN);
         } finally {
             out.flush();
         }
