@@ -1,12 +1,8 @@
 package org.quorate.postgres.data;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,9 +15,6 @@ public record ControlFile(Map<String, String> fields) {
             "max_worker_processes", "max_worker_processes setting", "max_wal_senders", "max_wal_senders setting",
             "max_prepared_transactions", "max_prepared_xacts setting",
             "max_locks_per_transaction", "max_locks_per_xact setting");
-    private static final int PAGE_HEADER_BYTES = 24;
-    private static final int SEGMENT_HEADER_BYTES = 40;
-    private static final int ALIGNMENT = 8;
 
     static ControlFile parse(String output) throws IOException {
         var fields = new HashMap<String, String>();
@@ -52,6 +45,17 @@ public record ControlFile(Map<String, String> fields) {
         return Long.parseLong(fields.get("Bytes per WAL segment"));
     }
 
+    WalPages pages(Path wal) {
+        return new WalPages(wal, Long.parseUnsignedLong(fields.get("Database system identifier")),
+                Integer.parseInt(fields.get("WAL block size")), segmentBytes());
+    }
+
+    /** Where the record of the latest checkpoint begins. */
+    long checkpoint() {
+        return position(fields.get("Latest checkpoint location"));
+    }
+
+    /** If pg_wal lacks the checkpoint of a primary that has stopped, its WAL counts as ending before that. */
     Control control(int version, Path wal) throws IOException {
         var state = switch (fields.get("Database cluster state")) {
             case "shut down" -> Control.State.SHUT_DOWN;
@@ -60,33 +64,21 @@ public record ControlFile(Map<String, String> fields) {
             case "in crash recovery" -> Control.State.CRASH_RECOVERY;
             default -> Control.State.IN_PRODUCTION;
         };
-        int timeline = Integer.parseInt(fields.get("Latest checkpoint's TimeLineID"));
-        long checkpoint = position(fields.get("Latest checkpoint location"));
-        long reached = state == Control.State.SHUT_DOWN ? endOfRecord(wal, timeline, checkpoint)
+        long reached = state == Control.State.SHUT_DOWN ? pages(wal).endOfRecord(checkpoint()).orElse(checkpoint())
                 : position(fields.get("Minimum recovery ending location"));
-        return new Control(fields.get("Database system identifier"), version, state, timeline,
+        return new Control(fields.get("Database system identifier"), version, state,
+                Integer.parseInt(fields.get("Latest checkpoint's TimeLineID")),
                 position(fields.get("Latest checkpoint's REDO location")), reached);
-    }
-
-    /** A record begins with its length, which is never split between two pages. */
-    private long endOfRecord(Path wal, int timeline, long start) throws IOException {
-        var segment = wal.resolve(String.format(Locale.ROOT, "%08X%08X%08X", timeline, start >>> 32,
-                (start & 0xFFFFFFFFL) / segmentBytes()));
-        var length = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
-        try (var channel = FileChannel.open(segment)) {
-            channel.read(length, start % segmentBytes());
-        }
-        return after(start, length.getInt(0), Long.parseLong(fields.get("WAL block size")), segmentBytes());
     }
 
     /** The end of a record, which goes on behind the header of each page that it reaches. */
     static long after(long start, int length, long pageBytes, long segmentBytes) {
         long position = start;
-        long left = Math.ceilDiv(length, ALIGNMENT) * (long) ALIGNMENT;
+        long left = WalPages.aligned(length);
         while (left > pageBytes - position % pageBytes) {
             left -= pageBytes - position % pageBytes;
             position += pageBytes - position % pageBytes;
-            position += position % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES;
+            position += position % segmentBytes == 0 ? WalPages.SEGMENT_HEADER_BYTES : WalPages.PAGE_HEADER_BYTES;
         }
         return position + left;
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Inventory;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
@@ -41,6 +42,7 @@ public final class DataDirectory {
 
     private final Path data;
     private final Programs programs;
+    private final Parts parts;
     /** The bytes from which the two fields below were read. Running pg_controldata each time would be slow. */
     private byte[] controlBytes = {};
     private Optional<ControlFile> controlFile = Optional.empty();
@@ -50,10 +52,21 @@ public final class DataDirectory {
     public DataDirectory(Resource resource, Programs programs) {
         data = resource.data();
         this.programs = programs;
+        parts = new Parts(data);
     }
 
-    /** The facts; {@code timeline} is that of the record. */
+    /** The facts without a look into pg_wal. */
     public Data observe(int timeline) throws IOException {
+        return observe(timeline, false);
+    }
+
+    /**
+     * The facts.
+     *
+     * @param timeline that of the record
+     * @param readsWal whether to look into pg_wal, which must not grow meanwhile
+     */
+    public Data observe(int timeline, boolean readsWal) throws IOException {
         var names = TextFiles.names(data);
         var flags = flags();
         var content = content(names);
@@ -63,7 +76,27 @@ public final class DataDirectory {
         readControl();
         int own = timeline();
         return new Data(content, control, mark(), flags, own, forks(timeline), forks(own).getOrDefault(timeline, 0L),
-                TextFiles.read(data.resolve(SLOTS)).lines().toList());
+                TextFiles.read(data.resolve(SLOTS)).lines().toList(), onDisk(flags, readsWal));
+    }
+
+    /** A backup may get its WAL from elsewhere, and a rewind changes the files under the reader. */
+    private Inventory.OnDisk onDisk(List<Data.Flag> flags, boolean readsWal) throws IOException {
+        boolean restoring = Stream.of(Data.Flag.BACKUP, Data.Flag.RECOVERY_SIGNAL, Data.Flag.REWINDING)
+                .anyMatch(flags::contains);
+        var wal = Inventory.Condition.WHOLE;
+        long end = 0;
+        if (readsWal && !restoring) {
+            var pages = controlFile().pages(data.resolve(WAL));
+            long checkpoint = controlFile().checkpoint();
+            if (pages.endOfRecord(checkpoint).isEmpty()) {
+                wal = pages.segments().isEmpty() ? Inventory.Condition.MISSING : Inventory.Condition.MISMATCHED;
+            } else {
+                end = control.state() == Control.State.SHUT_DOWN && !pages.continuesAfter(checkpoint, control.reached())
+                        ? control.reached() : pages.end().position();
+            }
+        }
+        return new Inventory.OnDisk(parts.observe(control.version(), wal, restoring), end,
+                restoring ? "" : parts.owner());
     }
 
     /** The facts that are left when {@link #observe} has failed. */
@@ -105,6 +138,9 @@ public final class DataDirectory {
                     control = file.control(version(), data.resolve(WAL));
                     controlFile = Optional.of(file);
                     controlBytes = bytes;
+                } else if (control.reached() == controlFile().checkpoint()) {
+                    // pg_wal may have been mounted since.
+                    control = controlFile().control(version(), data.resolve(WAL));
                 }
                 return;
             } catch (IOException failure) {

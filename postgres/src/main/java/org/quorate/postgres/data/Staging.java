@@ -28,7 +28,8 @@ record Staging(Resource resource) {
     /** Everything beside it may be deleted. Release 0.3.0 leaves it behind if it is interrupted in its last step. */
     static final String DISCARDED = "quorate.cloned";
 
-    private static final String LINKS = "pg_tblspc";
+    static final String LINKS = "pg_tblspc";
+
     private static final List<String> KEPT = List.of(DataDirectory.LOST_AND_FOUND, FILLING);
 
     private Path data() {
@@ -177,7 +178,7 @@ record Staging(Resource resource) {
     }
 
     /** A tablespace has one directory for each major version that uses it. */
-    private static List<Path> versions(Path location, int version) throws IOException {
+    static List<Path> versions(Path location, int version) throws IOException {
         return TextFiles.names(location).stream().filter(name -> name.startsWith("PG_" + version + "_"))
                 .map(location::resolve).toList();
     }

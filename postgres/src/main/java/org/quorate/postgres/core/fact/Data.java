@@ -14,10 +14,16 @@ import java.util.TreeMap;
  * @param slots    the replication slots that belong to the primary, and so may be dropped on a replica
  */
 public record Data(Content content, Control control, Optional<Mark> mark, List<Flag> flags, int timeline,
-        SortedMap<Integer, Long> forks, long leftAt, List<String> slots) {
+        SortedMap<Integer, Long> forks, long leftAt, List<String> slots, Inventory.OnDisk onDisk) {
     public Data {
         flags = List.copyOf(flags);
         slots = List.copyOf(slots);
+    }
+
+    /** One whose parts were not examined. */
+    public Data(Content content, Control control, Optional<Mark> mark, List<Flag> flags, int timeline,
+            SortedMap<Integer, Long> forks, long leftAt, List<String> slots) {
+        this(content, control, mark, flags, timeline, forks, leftAt, slots, Inventory.OnDisk.NONE);
     }
 
     /** The kind of its content. */

@@ -16,4 +16,9 @@ public record Facts(Optional<ClusterView> view, Data data, Server server, Job jo
     public Facts(Optional<ClusterView> view, Data data, Server server, Job job, Optional<Source> source) {
         this(view, data, server, job, source, Trials.NONE, Optional.empty());
     }
+
+    /** The contents of the copy. */
+    public Inventory inventory() {
+        return Inventory.of(data, server);
+    }
 }

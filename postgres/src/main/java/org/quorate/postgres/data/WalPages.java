@@ -1,0 +1,167 @@
+package org.quorate.postgres.data;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.postgres.core.archive.WalFiles;
+import org.quorate.postgres.host.TextFiles;
+
+/**
+ * Reads pg_wal without a server, by the headers of its pages and records (xlog_internal.h, xlogrecord.h). Each page
+ * names its own position, which tells it from the old content of a recycled file. A few pages are enough for an answer.
+ *
+ * @param system PostgreSQL's system identifier
+ */
+record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
+    static final int PAGE_HEADER_BYTES = 24;
+    static final int SEGMENT_HEADER_BYTES = 40;
+    static final int ALIGNMENT = 8;
+    private static final int PAGE_TIMELINE = 4;
+    private static final int PAGE_ADDRESS = 8;
+    private static final int PAGE_CONTINUED_BYTES = 16;
+    private static final int SEGMENT_SYSTEM = 24;
+    private static final int RECORD_PREVIOUS = 8;
+    /** The record that ends a segment early is the only one that has nothing but its header. */
+    private static final int RECORD_HEADER_BYTES = 24;
+    private static final long LONGEST_RECORD_BYTES = 1L << 31;
+
+    /**
+     * The end of the WAL.
+     *
+     * @param position behind the last byte, which may be within a record
+     * @param sample   bytes from the last page that another history would not have there
+     */
+    record End(long position, Optional<Sample> sample) {}
+
+    /** Some bytes of a segment, in hexadecimal. They begin at this position in the WAL. */
+    record Sample(String segment, long position, long offset, String bytes) {}
+
+    /** The segments, the newest first. */
+    List<String> segments() throws IOException {
+        return TextFiles.names(folder).stream().filter(WalFiles::isSegment).sorted(Comparator.reverseOrder()).toList();
+    }
+
+    /** The end on the newest timeline; 0 if there is no WAL. */
+    End end() throws IOException {
+        var names = segments();
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            // A promotion recycles the old timeline's later files, which may keep their position. It copies only one.
+            boolean inherits = i + 1 == names.size() || timelineOf(names.get(i + 1)) != timelineOf(name);
+            if (page(name, startOf(name)).filter(page -> inherits || isOwn(page, name)).isPresent()) {
+                return endIn(name);
+            }
+        }
+        return new End(0, Optional.empty());
+    }
+
+    /** PostgreSQL syncs a segment before it begins the next, so only pages that were never flushed can be missing. */
+    private End endIn(String name) throws IOException {
+        long valid = startOf(name);
+        long invalid = valid + segmentBytes;
+        while (invalid - valid > pageBytes) {
+            long middle = (valid + invalid) / 2;
+            if (page(name, middle).isPresent()) {
+                valid = middle;
+            } else {
+                invalid = middle;
+            }
+        }
+        var last = page(name, valid);
+        return last.isEmpty() ? new End(0, Optional.empty()) : endOn(last.get(), name, valid);
+    }
+
+    private End endOn(ByteBuffer page, String name, long start) {
+        int header = start % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES;
+        long continued = Integer.toUnsignedLong(page.getInt(PAGE_CONTINUED_BYTES));
+        long offset = header + aligned(continued);
+        int last = -1;
+        while (offset < pageBytes && beginsRecord(page, (int) offset, start, last < 0 ? -1 : start + last)) {
+            last = (int) offset;
+            offset += aligned(page.getInt(last));
+        }
+        boolean switched = offset <= pageBytes && (last >= 0 ? page.getInt(last) == RECORD_HEADER_BYTES
+                : continued > 0 && continued < RECORD_HEADER_BYTES && continued % ALIGNMENT == 0);
+        int filled = (int) Math.min(offset, pageBytes);
+        // A record's header has its checksum. Without one, the page has only the rest of a long record.
+        int from = Math.max(last, header);
+        int to = Math.min(filled, from + RECORD_HEADER_BYTES);
+        return new End(switched ? startOf(name) + segmentBytes : start + filled,
+                Optional.of(new Sample(name, start + from, start % segmentBytes + from,
+                        HexFormat.of().formatHex(page.array(), from, to))).filter(_ -> isOwn(page, name)));
+    }
+
+    /** A standby writes part of a page over old content, so a record must also point back at the one before it. */
+    private boolean beginsRecord(ByteBuffer page, int offset, long start, long previous) {
+        if (page.getInt(offset) < RECORD_HEADER_BYTES) {
+            return false;
+        }
+        if (offset + RECORD_PREVIOUS >= pageBytes) {
+            return true;
+        }
+        long link = page.getLong(offset + RECORD_PREVIOUS);
+        return previous >= 0 ? link == previous : link < start + offset && link > start - LONGEST_RECORD_BYTES;
+    }
+
+    /** The end of the record that begins at a position, on any timeline; empty if there is none. */
+    Optional<Long> endOfRecord(long position) throws IOException {
+        return lengthAt(position, -1).map(length -> ControlFile.after(position, length, pageBytes, segmentBytes));
+    }
+
+    /** Whether another record follows the one that has this beginning and end. */
+    boolean continuesAfter(long position, long end) throws IOException {
+        long header = end % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : end % pageBytes == 0 ? PAGE_HEADER_BYTES : 0;
+        return lengthAt(end + header, position).isPresent();
+    }
+
+    private Optional<Integer> lengthAt(long position, long previous) throws IOException {
+        int offset = (int) (position % pageBytes);
+        for (String name : segments()) {
+            if (startOf(name) == position - position % segmentBytes && page(name, startOf(name)).isPresent()) {
+                var length = page(name, position - offset)
+                        .filter(page -> beginsRecord(page, offset, position - offset, previous))
+                        .map(page -> page.getInt(offset));
+                if (length.isPresent()) {
+                    return length;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty unless the file has this database's page for that position. */
+    private Optional<ByteBuffer> page(String name, long start) throws IOException {
+        var page = ByteBuffer.allocate(pageBytes).order(ByteOrder.nativeOrder());
+        try (var channel = FileChannel.open(folder.resolve(name))) {
+            channel.read(page, start % segmentBytes);
+        } catch (NoSuchFileException _) {
+            // A server has recycled it since the listing.
+            return Optional.empty();
+        }
+        return Optional.of(page).filter(_ -> page.getLong(PAGE_ADDRESS) == start
+                && (start % segmentBytes != 0 || page.getLong(SEGMENT_SYSTEM) == system));
+    }
+
+    private static boolean isOwn(ByteBuffer page, String name) {
+        return page.getInt(PAGE_TIMELINE) == timelineOf(name);
+    }
+
+    private static int timelineOf(String name) {
+        return Integer.parseInt(name, 0, 8, 16);
+    }
+
+    private long startOf(String name) {
+        return WalFiles.segmentStart(name, segmentBytes);
+    }
+
+    static long aligned(long bytes) {
+        return Math.ceilDiv(bytes, ALIGNMENT) * ALIGNMENT;
+    }
+}
