@@ -1,2 +1,2 @@
-/** The forms that the command {@code quorate postgres} shares with the supervisor of a database. */
+/** The forms and rules that the commands and the predictions share with the supervisor of a database. */
 package org.quorate.config.postgres;

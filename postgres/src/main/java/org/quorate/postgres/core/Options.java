@@ -2,6 +2,7 @@ package org.quorate.postgres.core;
 
 import java.time.Duration;
 import java.util.List;
+import org.quorate.config.postgres.BarredNodes;
 import org.quorate.postgres.core.fact.Standbys;
 
 /**
@@ -28,9 +29,8 @@ public record Options(String data, String log, Synchronous synchronous, Duration
         OFF
     }
 
-    /** A replica that never confirms a commit is never a member, and so cannot be promoted either. */
     boolean rulesOut(String node) {
-        return neverPrimary.contains(node) || neverSynchronous.contains(node);
+        return new BarredNodes(neverPrimary, neverSynchronous).fromPromotion(node);
     }
 
     /** The standbys of a primary that wants these members. */

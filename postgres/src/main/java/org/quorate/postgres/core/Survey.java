@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.config.postgres.CommitHolders;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -37,10 +38,8 @@ record Survey(SortedMap<String, Long> positions, boolean proven, boolean possibl
                 record.members().stream().filter(running.negate()).toList());
     }
 
-    /** The primary has every acknowledged commit, and so has one of the members. */
     static boolean suffices(PrimaryRecord record, Predicate<String> present) {
-        return present.test(record.primary())
-                || !record.members().isEmpty() && record.members().stream().allMatch(present);
+        return new CommitHolders(record.primary(), record.members()).suffice(present);
     }
 
     /** The highest position; 0 if there is none. */

@@ -3,13 +3,12 @@ package org.quorate.postgres.host;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.quorate.config.postgres.BarredNodes;
 import org.quorate.postgres.core.Options;
 
 /**
@@ -29,12 +28,11 @@ public record Resource(String name, Path data, Path work, String user, Optional<
         UnaryOperator<String> key = name -> environment.getOrDefault("OCF_RESKEY_" + name, "");
         Function<String, Optional<Path>> path = name -> Optional.of(key.apply(name)).filter(text -> !text.isEmpty())
                 .map(Path::of);
-        Function<String, List<String>> nodes = name -> Stream.of(key.apply(name).split("[\\s,]+"))
-                .filter(node -> !node.isEmpty()).toList();
+        var barred = BarredNodes.of(key);
         var options = new Options(environment.get("data"), environment.get("log"),
                 Options.Synchronous.valueOf(environment.get("synchronous").toUpperCase(Locale.ROOT)),
-                Duration.ofSeconds(Long.parseLong(environment.get("shutdown_wait"))), nodes.apply("never_primary"),
-                nodes.apply("never_synchronous"), Long.parseLong(environment.get("max_lag")) << 20,
+                Duration.ofSeconds(Long.parseLong(environment.get("shutdown_wait"))), barred.neverPrimary(),
+                barred.neverSynchronous(), Long.parseLong(environment.get("max_lag")) << 20,
                 Duration.ofSeconds(Long.parseLong(environment.get("stall_timeout"))));
         // Debian keeps the configuration by the name under which the data directory was created.
         var debian = Path.of("/etc/postgresql", key.apply("data").replaceFirst("^/var/lib/postgresql/", ""),

@@ -7,12 +7,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.postgres.CommitHolders;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.ClusterView.Value;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 
 class SurveyTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "b", "b c"})
+    void thePredictionReadsTheRecordsNodes(String members) {
+        var record = PrimaryRecord.parse(("1 7 17 5432 1 1 a " + members).strip()).orElseThrow();
+
+        assertThat(CommitHolders.inRecord(record.text())).contains(new CommitHolders("a", record.members()));
+    }
+
     /** The node b takes over from a. */
     @ParameterizedTest(name = "{4}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -146,6 +146,7 @@ final class Rehearsal {
             tell(node, new ServicesEvent.AttributesRead(stored));
             suppose(node, checks(configuration), promotables(configuration));
         }
+        write(StandInElection.allIn(configuration).flatMap(election -> election.ofBarred(nodes)));
         installEpoch();
         settle();
     }
@@ -160,9 +161,25 @@ final class Rehearsal {
                     promotables(next).filter(resource -> promotables(old).noneMatch(resource::equals)));
             time.after(timing.update(), () -> tell(node, new ServicesEvent.Configured(next.again())));
         }
+        rescore(old);
         settle();
         next.replicated().all().stream().filter(service -> InstanceChange.of(old, next, service) == InstanceChange.ROLL)
                 .forEach(this::roll);
+        // The former primary is a replica by now.
+        if (rescore(old)) {
+            settle();
+        }
+    }
+
+    private boolean rescore(ServiceConfiguration old) {
+        return write(StandInElection.allIn(configuration).flatMap(election -> election.afterUpdate(old, snapshot())));
+    }
+
+    /** The agents write these values, each on its own node. Returns whether there was any. */
+    private boolean write(Stream<NodeAttribute> values) {
+        var all = values.toList();
+        all.forEach(value -> tell(value.node(), new ServicesEvent.AgentAsked(0, Optional.of(value))));
+        return !all.isEmpty();
     }
 
     /** Gives an order as clusvcadm does, and returns the answer if one comes. */
@@ -216,8 +233,8 @@ final class Rehearsal {
 
     private void suppose(int node, Stream<String> checks, Stream<String> promotables) {
         checks.forEach(check -> tell(node, new ServicesEvent.CheckEnded(check, true)));
-        promotables.forEach(resource -> tell(node, new ServicesEvent.AgentAsked(0,
-                Optional.of(NodeAttribute.of(node, AttributeNames.score(resource), false, Optional.of("0"))))));
+        write(promotables.map(resource ->
+                NodeAttribute.of(node, AttributeNames.score(resource), false, Optional.of(StandInElection.LOWEST))));
     }
 
     private static Stream<String> checks(ServiceConfiguration of) {
@@ -271,6 +288,10 @@ final class Rehearsal {
 
     /** Nodes fail at once, and some of them are then fenced in turn. */
     void lose(List<Integer> nodes, List<Integer> fenced) {
+        // Real agents withdraw when the promotion is announced, and no promotion gets past them.
+        if (write(StandInElection.allIn(configuration).flatMap(election -> election.afterLossOf(nodes, snapshot())))) {
+            settle();
+        }
         nodes.forEach(cores::remove);
         nodes.forEach(membership::fail);
         installEpoch();
@@ -370,8 +391,7 @@ final class Rehearsal {
             return false;
         }
         lastReaders = due;
-        due.forEach(value -> tell(value.node(), new ServicesEvent.AgentAsked(0, Optional.of(value))));
-        return !due.isEmpty();
+        return write(due.stream());
     }
 
     private void tellAll(ServicesEvent event) {

@@ -79,6 +79,8 @@ public final class Fixture {
         reader.add("db.sh", Xml.parse(DB));
         reader.add("quietdb.sh", Xml.parse(DB.replace("\"db\"", "\"quietdb\"").replace("</actions>",
                 "</actions><special tag='rgmanager'><attributes quiet_demote='1'/></special>")));
+        reader.add("postgres.sh", Xml.parse(DB.replace("\"db\"", "\"postgres\"").replace("</parameters>",
+                "<parameter name='never_primary'/><parameter name='never_synchronous'/></parameters>")));
         reader.addOcf(new OcfName("test", "Web"), "/test/Web", Optional.of(Xml.parse(WEB)), List.of());
         return reader.rules();
     }
