@@ -173,6 +173,7 @@ validate() {
     attributes="postgres-$name-state master-$name note-$name lag-$name readable-$name findings-$name"
     attributes="$attributes postgres-$name-slots postgres-$name-settings postgres-$name-login"
     attributes="$attributes postgres-$name-trials postgres-$name-archiver postgres-$name-order"
+    attributes="$attributes postgres-$name-port postgres-$name-holdings"
     # The server's user may be unable to enter the current directory.
     cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"
 }
@@ -299,7 +300,7 @@ stop() {
 
 withdraw() {
     for attribute in $attributes; do
-        case ${attribute#"postgres-$name-"} in state | login | archiver | order) continue ;; esac
+        case ${attribute#"postgres-$name-"} in state | login | archiver | order | holdings) continue ;; esac
         crm attribute -l reboot -n "$attribute" -D &
     done
     case $(own_state) in

@@ -51,6 +51,7 @@ final class CallLoop {
     private final WalFolder wal;
     private final LoginTrials logins;
     private final DiskTrial disk;
+    private final RoleEndpoint endpoint;
     /** The cluster as it was last read, with this supervisor's writes since. */
     private Optional<ClusterView> view = Optional.empty();
     private Optional<Source> source = Optional.empty();
@@ -71,10 +72,15 @@ final class CallLoop {
         wal = new WalFolder(resource, programs, directory);
         logins = new LoginTrials(resource, programs);
         disk = new DiskTrial(resource.data());
+        endpoint = new RoleEndpoint(resource.rolePort(), this::role);
+    }
+
+    void openRolePort() {
+        endpoint.open();
     }
 
     /** For any thread. */
-    Instance.Role role() {
+    private Instance.Role role() {
         var last = role;
         return last.getValue().filter(process -> process.serves(resource.data())).isPresent() ? last.getKey()
                 : Instance.Role.NONE;
@@ -158,6 +164,7 @@ final class CallLoop {
     /** After a check, which has repaired what is the cluster's own. The next check has the results. */
     private void beginTrials() {
         view.ifPresent(cluster -> logins.tend(cluster, server.stamp(), server::logInAgain));
+        view.ifPresent(cluster -> endpoint.tend(cluster, server.stamp()));
         if (server.isReady()) {
             disk.begin();
         }
@@ -231,7 +238,7 @@ final class CallLoop {
                 && (seen.is(Server.Phase.ABSENT) || seen.is(Server.Phase.PRIMARY) && call.isCheck());
         var facts = new Facts(view, data, seen, job, source,
                 new Trials(server.fileFault(), server.clientRules(), logins.ownFailure(self), logins.report(self),
-                        disk.waited()),
+                        disk.waited(), endpoint.report(self)),
                 archives ? Optional.of(wal.observe(data)) : Optional.empty());
         noteRole(facts);
         return facts;

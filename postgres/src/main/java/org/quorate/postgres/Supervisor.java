@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.config.postgres.SharedSettings;
-import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Resource;
 import org.quorate.postgres.server.DraftTrial;
@@ -40,13 +39,7 @@ public final class Supervisor {
         }
         var agent = new AgentLink(resource.name(), System.in, new FileOutputStream(FileDescriptor.out));
         var loop = new CallLoop(resource, agent);
-        if (resource.rolePort() != 0) {
-            try {
-                RoleEndpoint.start(resource.rolePort(), loop::role);
-            } catch (IOException taken) {
-                Log.write("cannot listen on role_port " + resource.rolePort() + ": " + Failures.describe(taken));
-            }
-        }
+        loop.openRolePort();
         // The agent of an older release knows nothing of this process, and only removes that file when it stops.
         do {
             for (var call = agent.awaitCall(IDLE); call.isPresent(); call = agent.awaitCall(IDLE)) {

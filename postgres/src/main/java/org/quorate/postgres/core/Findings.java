@@ -62,6 +62,7 @@ final class Findings {
             round.note(troubles.stream().map(Trouble::text).collect(Collectors.joining("; ")));
         }
         round.put(Attribute.TRIALS, round.facts.trials().logins().text());
+        round.put(Attribute.PORT, round.facts.trials().ports().text());
         round.upkeep().ifPresent(upkeep -> {
             add(words, "restart", upkeep.pendingRestart().stream());
             if (!round.facts.trials().fileFault().isEmpty()) {
@@ -88,7 +89,7 @@ final class Findings {
     /** For an instance without a server. */
     static Round withdraw(Round round) {
         return round.put(Attribute.FINDINGS, "").put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "")
-                .put(Attribute.TRIALS, "");
+                .put(Attribute.TRIALS, "").put(Attribute.PORT, "");
     }
 
     private static void add(List<String> words, String kind, Stream<String> settings) {

@@ -43,6 +43,8 @@ public final class Instance {
         PRIMARY,
         /** Readers. */
         REPLICA,
+        /** Nobody, although the server accepts connections. */
+        RUNNING,
         NONE
     }
 
@@ -116,7 +118,10 @@ public final class Instance {
         if (Primary.isOpen(round) && round.view().hasPrimary()) {
             return readable ? Role.PRIMARY_FOR_ALL : Role.PRIMARY;
         }
-        return readable && facts.server().is(Phase.STANDBY) && facts.server().ours() ? Role.REPLICA : Role.NONE;
+        if (readable && facts.server().is(Phase.STANDBY) && facts.server().ours()) {
+            return Role.REPLICA;
+        }
+        return facts.server().is(Phase.PRIMARY, Phase.STANDBY) ? Role.RUNNING : Role.NONE;
     }
 
     private Round check(Round round) {

@@ -45,6 +45,7 @@ record Trouble(Grade grade, String text) {
             refusal(round.view())
                     .ifPresent(why -> all.add(new Trouble(primary ? Grade.ATTENTION : Grade.SWITCHOVER, why)));
         }
+        new RolePorts(round.view()).trouble(trials.ports(), primary).ifPresent(all::add);
         if (!primary && !round.options.rulesOut(round.self())) {
             Slots.uncopied(round).ifPresent(slot -> all.add(new Trouble(Grade.SWITCHOVER,
                     "has no lasting copy of the logical slot " + slot + " yet; let its consumer catch up")));

@@ -7,11 +7,11 @@ import org.quorate.postgres.host.Failures;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 
-/** One login that is made afresh in the background: once a minute, and when its server has read its files. */
+/** One connection that is made afresh in the background: at an interval, and when its server has read its files. */
 final class LoginTrial {
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
+    private final Duration interval;
     private Optional<Thread> running = Optional.empty();
     /** The server's stamp when the last attempt began. */
     private String stamp = "";
@@ -21,10 +21,14 @@ final class LoginTrial {
     /** The cause of the last of them. */
     private String why = "";
 
+    LoginTrial(Duration interval) {
+        this.interval = interval;
+    }
+
     /** Begins an attempt if one is due. */
     synchronized void tend(String serversStamp, LoginTrials.Login login) {
         var now = Clock.MONOTONIC.now();
-        boolean due = !serversStamp.equals(stamp) || !now.isBefore(began.plus(failures > 0 ? AFTER_FAILURE : INTERVAL));
+        boolean due = !serversStamp.equals(stamp) || !now.isBefore(began.plus(failures > 0 ? AFTER_FAILURE : interval));
         if (due && running.filter(Thread::isAlive).isEmpty()) {
             stamp = serversStamp;
             began = now;

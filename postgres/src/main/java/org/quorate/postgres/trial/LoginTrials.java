@@ -1,6 +1,7 @@
 package org.quorate.postgres.trial;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import org.quorate.postgres.host.Resource;
 
 /** Tries the logins that this node needs after a failover. Open connections would hide that they have broken. */
 public final class LoginTrials {
+    private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final String APPLICATION = "quorate_trial";
     /** The functions that pg_rewind calls. */
     private static final String REWIND = """
@@ -48,7 +50,7 @@ public final class LoginTrials {
             if (stamp.isEmpty() || theirs.isEmpty() || !view.state(node).hasCopy() || !view.hasPrimary()) {
                 trials.remove(node);
             } else {
-                trials.computeIfAbsent(node, _ -> new LoginTrial())
+                trials.computeIfAbsent(node, _ -> new LoginTrial(INTERVAL))
                         .tend(theirs, local ? own : () -> logIn(node, view.record()));
             }
         }

@@ -22,6 +22,8 @@ public enum Attribute {
     LOGIN("postgres-", "-login"),
     /** A {@link LoginReport}. */
     TRIALS("postgres-", "-trials"),
+    /** A {@link LoginReport} of the requests to {@code role_port}. */
+    PORT("postgres-", "-port"),
     /** How far the archiver of a primary has come. It outlasts a stop of the instance. */
     ARCHIVER("postgres-", "-archiver"),
     /** An order of the administrator. It outlasts a stop of the instance. */
