@@ -188,13 +188,18 @@ final class CarelessAdministrator {
         var node = nodeFor(service);
         commands++;
         sh("clusvcadm -d " + service + "; touch " + broken);
+        String starts = someStarts(service);
         // One shell does it all, so the work is done well within the pause before the retry.
-        byHand(node, "! clusvcadm -e " + service + "\nrm " + broken + "\n" + someStarts(service));
+        byHand(node, "! clusvcadm -e " + service + "\nrm " + broken + "\n" + starts);
         Polling.await("the retry", Cluster.PATIENCE, Duration.ofSeconds(1))
                 .until(() -> first().run("quorate", "service", "why", service).out().lines()
                         .noneMatch(line -> line.startsWith("Waits for:") && line.contains("next attempt")));
         awaitCalm();
-        byHand(node, "! mountpoint -q /etc/restore || umount /etc/restore");
+        if (starts.contains("/etc/restore") || starts.equals(workloads.starts(service).getFirst())) {
+            // A retry leaves an address or a disk alone that is not a whole copy, since somebody is at work there.
+            assertThat(Workloads.ownerOf(service, workloads.now())).as("an owner beside %s", starts).isEmpty();
+            workloads.stop(service);
+        }
         awaitRunning(Workloads.ALL);
         awaitCalm();
     }
