@@ -41,17 +41,6 @@ final class Row {
         }
     }
 
-    /** Runs a refused setup, and then one kind that works. */
-    static void run(Path folder, DeviceType type, Kind kind) throws Exception {
-        try (var bench = Bench.boot(folder, type, type.agent() + "-" + kind)) {
-            var row = new Row(bench);
-            row.trySetup(Kind.REFUSING);
-            row.become(kind);
-            bench.createCluster("");
-            row.failOver(kind);
-        }
-    }
-
     private void become(Kind kind) {
         System.out.println(bench.type().agent() + " meets " + kind);
         bench.devices().behave(kind.behaviourOf(bench.type()));

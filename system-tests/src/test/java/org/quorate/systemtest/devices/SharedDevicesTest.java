@@ -13,12 +13,6 @@ class SharedDevicesTest {
     private Path folder;
 
     @Test
-    void aBladeCenterWithASlowLoginFences() throws Exception {
-        Row.run(folder, DeviceType.BLADECENTER, Kind.SLOW_LOGIN);
-    }
-
-    @Test
-    @Tag("nightly")
     void eachKindOfBladeCenterFences() throws Exception {
         Row.run(folder, DeviceType.BLADECENTER);
     }
