@@ -122,8 +122,8 @@ public final class NodeChanges {
     PlannedChange fence(String node) throws IOException {
         requireOther(node);
         var effect = Effect.NONE.noting(node + " is fenced without a shutdown.");
-        return PlannedChange.of(status.has(node) ? effect.and(active.effectOfFailure(node)) : effect,
-                _ -> {
+        return PlannedChange.of(effect.and(status.has(node) ? active.effectOfFailure(node)
+                : LostNode.effectOfFencing(status, node, active.config().cman().twoNode())), _ -> {
                     if (new FenceNode(LocalAgents.begin(ActiveConfig.PROGRAM), System.err, System.err)
                             .run(List.of(node)) != 0) {
                         throw new IOException(node + " was not fenced; 'quorate fence test' tests its devices");
