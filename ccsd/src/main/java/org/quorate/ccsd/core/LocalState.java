@@ -2,6 +2,7 @@ package org.quorate.ccsd.core;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
@@ -131,10 +132,10 @@ final class LocalState {
      */
     Optional<Refused> rival() {
         return victims.size() < epoch.quorum() ? Optional.empty() : Optional.of(new Refused("EAGAIN",
-                victims.stream().map(Victim::name).toList() + " failed but may still be quorate and make a"
-                        + " conflicting update",
-                        "wait until it is fenced (see fence_tool ls), or make sure that it is off and run "
-                        + "fence_ack_manual " + victims.getFirst().name()));
+                victims.stream().map(victim -> victim.name().name()).collect(Collectors.joining(", "))
+                        + " failed but may still be quorate and make a conflicting update",
+                "wait until it is fenced. If the fencing keeps failing, as with a wrong password, switch it off by"
+                        + " hand and run fence_ack_manual " + victims.getFirst().name()));
     }
 
     boolean isMember() {

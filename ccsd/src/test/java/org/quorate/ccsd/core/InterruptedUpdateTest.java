@@ -127,7 +127,7 @@ class InterruptedUpdateTest {
         cluster.deliver(3);
         cluster.cutApart(2);
         cluster.deliverAll();
-        assertThat(cluster.answers).singleElement().asString().contains("[n2] failed but may still be quorate");
+        assertThat(cluster.answers).singleElement().asString().contains("n2 failed but may still be quorate");
         assertThat(cluster.versions()).containsExactly(1, 1);
     }
 

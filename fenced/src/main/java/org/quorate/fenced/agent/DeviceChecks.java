@@ -417,8 +417,8 @@ public final class DeviceChecks implements Closeable {
                     LOG.info("fence device {} of {} works again", device, node.name());
                 }
             }
-            case UNKNOWN -> LOG.error("fence device {} does not work from here and could not fence {}: {}; fix it and"
-                    + " run fence_check", device, node.name(), answer.why());
+            case UNKNOWN -> LOG.error("fence device {} does not work from here, so it would not fence {}: {}; fix it"
+                    + " and run fence_check", device, node.name(), answer.why());
             case UNASKED -> LOG.info("fence device {} of {} cannot be tested without fencing: {}",
                     device, node.name(), answer.why());
         }

@@ -408,6 +408,7 @@ public sealed interface FenceEffect {
     }
 
     private static String seconds(Duration time) {
-        return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
+        long tenths = Math.ceilDiv(time.toMillis(), 100);
+        return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + " s";
     }
 }

@@ -38,7 +38,7 @@ public final class FenceProbe implements Callable<Integer> {
                 new String(configuration, UTF_8)).getFirst().getValue();
         lines(result.out(), NOTE).forEach(note -> steps.say("  Note: " + note));
         return (result.success() ? lines(result.out(), PROBLEM) : Stream.of(result.reason())).map(problem ->
-                asker + ": " + problem + "; check the agent and the fence options for " + target).toList();
+                asker + " cannot fence " + target + ": " + problem).toList();
     }
 
     private static Stream<String> lines(String output, String kind) {
@@ -72,7 +72,8 @@ public final class FenceProbe implements Callable<Integer> {
             case UNASKED -> Optional.of(NOTE + device + " is not tested for " + node + ": "
                     + (answer.device().onlyListens() ? "it only waits for a message from a crashed kernel"
                             : answer.why()));
-            case OFF -> Optional.of(verdict.isFault() ? PROBLEM + device + " reports off, but the node is running"
+            case OFF -> Optional.of(verdict.isFault() ? PROBLEM + device + " reports off, but the node is running;"
+                            + " correct the plug or address"
                     : verdict == OffVerdict.UNFENCING_DUE
                             ? NOTE + device + " answers, and lets " + node + " in when that starts"
                     : NOTE + device + " calls " + node + " off; unless it is a hypervisor on which " + node

@@ -107,6 +107,9 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
         } else if (step().subject().isEmpty()) {
             starveWatchdog(before);
         } else {
+            // Nobody could store this afterwards.
+            journal.store("it is at " + journal.inWords(index) + ", run from " + before.node() + "; if "
+                    + before.node() + " went off instead, correct the plug or address of " + node() + " first");
             runMethod(before);
         }
         return prediction;
