@@ -25,6 +25,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.rgmanager.core.order.SwitchedOffNodes;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.rule.ResourceRules;

@@ -27,7 +27,7 @@ public final class SwitchedOffNodes {
     /** The ids for which this node has set {@link AttributeNames#sawOff}. */
     private List<Integer> published = List.of();
 
-    SwitchedOffNodes(CoreContext context, AttributeWrites writes) {
+    public SwitchedOffNodes(CoreContext context, AttributeWrites writes) {
         this.context = context;
         this.writes = writes;
     }
@@ -48,7 +48,7 @@ public final class SwitchedOffNodes {
         return !context.members().isMember(node) && !context.members().isVictim(node);
     }
 
-    boolean contains(int node) {
+    public boolean contains(int node) {
         return off.contains(node);
     }
 
