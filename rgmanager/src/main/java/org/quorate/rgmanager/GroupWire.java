@@ -4,16 +4,17 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wording.MarkedLayout;
 
-/** The numbers of the managers' messages to each other. */
+/** The numbers and wire forms of the managers' messages to each other. */
 final class GroupWire {
     static final Messages<GroupMessage> ALL = new Messages<GroupMessage>()
             .with(1, GroupMessage.Report.class)
-            .with(2, GroupMessage.Write.class, new MarkedLayout<>(GroupMessage.Write.class))
-            .with(3, GroupMessage.Ask.class, new MarkedLayout<>(GroupMessage.Ask.class))
+            .with(2, GroupMessage.Write.class, new WriteLayout())
+            .with(3, GroupMessage.Ask.class, new AskLayout())
             .with(4, GroupMessage.Reply.class, new MarkedLayout<>(GroupMessage.Reply.class))
             .with(5, GroupMessage.LockStarts.class)
             .with(6, GroupMessage.Exiting.class)
@@ -34,7 +35,8 @@ final class GroupWire {
     /** Builds the encoders of a move. They would otherwise be built while the first moved service is down. */
     static void prepare() throws MalformedFrameException {
         var service = ServiceName.parse("any");
-        ALL.unpack(ALL.pack(new GroupMessage.Ask(1, 1, 1, ServiceRequest.RELOCATE, service, 0, false, false, "")));
+        ALL.unpack(ALL.pack(new GroupMessage.Ask(1, 1, 1, ServiceRequest.RELOCATE, service, 0,
+                RequestPurpose.PLAIN, false, "")));
         ALL.unpack(ALL.pack(new GroupMessage.Reply(1, 1, 1, ServiceResult.SUCCESS, 0, "")));
     }
 }

@@ -464,7 +464,7 @@ final class Rehearsal {
     private void broadcast(long epoch, int from, GroupMessage message) {
         if (message instanceof GroupMessage.Write write) {
             writes++;
-            if (write.record().is(ServiceState.STOPPING, ServiceState.STARTED)) {
+            if (write.record().is(ServiceState.STOPPING, ServiceState.STARTED) || write.failedStart()) {
                 transitions.add(new Transition(write.record().name(), write.record().is(ServiceState.STOPPING)));
             }
             if (write.record().is(ServiceState.STOPPING, ServiceState.MIGRATING)) {

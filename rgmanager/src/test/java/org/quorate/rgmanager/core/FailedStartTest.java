@@ -10,11 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 
 /** The start of db fails. Nothing may take it for running. */
@@ -78,17 +75,6 @@ class FailedStartTest {
         cluster.pass(30);
 
         assertThat(shown).doesNotContain(ServiceState.STARTED).endsWith(ServiceState.FAILED);
-    }
-
-    @Test
-    void failedStartTravelsAsInTheLastRelease() {
-        var starting = ServiceRecord.unwritten(ServiceName.parse("db")).ownedBy(1).in(ServiceState.STARTING, 5);
-        var failed = new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, true);
-        var sent = new GroupMessage.Write(starting.in(ServiceState.STARTED, 5), 2, false, false, List.of(), Intent.RUN,
-                true);
-
-        assertThat(failed.asSent()).isEqualTo(sent);
-        assertThat(sent.asMeant()).isEqualTo(failed);
     }
 
     /** Collects the states that the second node has for db, after each event of any core. */

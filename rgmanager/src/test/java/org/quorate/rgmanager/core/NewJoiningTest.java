@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.time.Moment;
@@ -51,7 +52,8 @@ class NewJoiningTest {
         var calls = new PeerCalls(context);
         var results = new ArrayList<ServiceResult>();
         install(1, 10, 20);
-        calls.ask(2, ServiceRequest.START, ServiceName.parse("a"), 0, false, "", end -> results.add(end.result()));
+        calls.ask(2, ServiceRequest.START, ServiceName.parse("a"), 0, RequestPurpose.PLAIN, "",
+                end -> results.add(end.result()));
         install(2, 10, 21);
         calls.onAgreed();
         assertThat(results).isEmpty();

@@ -8,7 +8,6 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
@@ -108,20 +107,6 @@ public sealed interface GroupMessage {
                 List<TypedDecision> decided) {
             this(record, version, event, forChange, decided, Intent.RUN);
         }
-
-        /** The form in which it travels. Release 0.5.0 expects the record of a failed start to say started. */
-        public Write asSent() {
-            return failedStart ? failure(ServiceState.STARTED) : this;
-        }
-
-        /** The meaning of a delivered write. */
-        public Write asMeant() {
-            return failedStart ? failure(ServiceState.STARTING) : this;
-        }
-
-        private Write failure(ServiceState state) {
-            return new Write(record.in(state, record.transition()), version, event, forChange, decided, intent, true);
-        }
     }
 
     /**
@@ -137,24 +122,25 @@ public sealed interface GroupMessage {
     }
 
     /**
-     * A member is to do something.
+     * A request to one member, or an order to all that this member answers.
      *
      * @param to      node id
      * @param joining of the asking manager: a later one knows nothing of its questions
      * @param id      of the question among those of this manager; asked again after a new epoch it is the same
-     * @param request what
-     * @param service with which
+     * @param request the verb
+     * @param service the service or instance that it is about
      * @param target  node id of the member that it is about, 0 for none
-     * @param domain  whether the failover domain chooses the member; with a stop, see {@link Intent#of}
+     * @param purpose what the request means beyond its verb
      * @param decide  whether the one asked is to decide what is done, as the master of all events
      * @param why     what it is asked for, one line
      * @param calls   the one call of a plan that this is, or none
      * @param orders  the one order that this is in place of the request, or none
      */
     record Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
-            boolean domain, boolean decide, String why, List<PlanCall> calls, List<OrderCall> orders)
+            RequestPurpose purpose, boolean decide, String why, List<PlanCall> calls, List<OrderCall> orders)
             implements GroupMessage {
         public Ask {
+            assert purpose.canTravelWith(request) : request + " cannot travel with the purpose " + purpose;
             why = why == null ? "" : why;
             calls = calls == null ? List.of() : List.copyOf(calls);
             orders = orders == null ? List.of() : List.copyOf(orders);
@@ -162,8 +148,8 @@ public sealed interface GroupMessage {
 
         /** A question outside any plan. */
         public Ask(int to, long joining, long id, ServiceRequest request, ServiceName service, int target,
-                boolean domain, boolean decide, String why) {
-            this(to, joining, id, request, service, target, domain, decide, why, List.of(), List.of());
+                RequestPurpose purpose, boolean decide, String why) {
+            this(to, joining, id, request, service, target, purpose, decide, why, List.of(), List.of());
         }
     }
 

@@ -19,13 +19,13 @@ public enum Intent {
      * The intent of a request.
      *
      * @param central whether an event master orders all stops, also those of its own moves
-     * @param flagged the request's {@code domain} flag, with which the event master marks an administrator's stop
+     * @param purpose tells an administrator's stop from those of the event master
      */
-    public static Intent of(ServiceRequest request, boolean central, boolean flagged) {
+    public static Intent of(ServiceRequest request, boolean central, RequestPurpose purpose) {
         if (request == ServiceRequest.DISABLE) {
             return DISABLE;
         }
         boolean stops = request == ServiceRequest.STOP_USER || central && request == ServiceRequest.STOP;
-        return stops && (flagged || !central) ? STOP : RUN;
+        return stops && (purpose == RequestPurpose.ADMINISTRATOR_STOPS || !central) ? STOP : RUN;
     }
 }

@@ -12,16 +12,9 @@ import org.quorate.api.rgmanager.ServiceOrder;
  * @param change   narrows a {@code CHECK_SETTLED} to one change; at most one
  */
 public record OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change) {
-    /**
-     * Owners apply the updates that the service of the question has missed, or else those of its node. It travels as
-     * the restart of no resource that the sender asks of itself, which is the form that release 0.5.0 knows.
-     */
-    public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.RESTART, 0);
-    /**
-     * The member that is asked checks its running services now. It travels as a {@code CHECK_SETTLED} with a resource,
-     * because release 0.5.0 can read that, and only answers it.
-     */
-    public static final OrderCall RUN_CHECKS = new OrderCall(Kind.CHECK_SETTLED, "status", 0);
+    public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.APPLY_UPDATES, 0);
+    public static final OrderCall RUN_CHECKS = new OrderCall(Kind.RUN_CHECKS, 0);
+    public static final OrderCall FLUSH = new OrderCall(Kind.FLUSH, 0);
 
     /** What is ordered. */
     public enum Kind {
@@ -31,6 +24,7 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         /** The steward's clock shows the number, in seconds since 1970, so bans end. */
         END_BANS,
         RESET_FAILURES,
+        /** The member that is asked restarts one resource. */
         RESTART,
         UNMANAGE,
         MANAGE,
@@ -39,10 +33,16 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         /** This and the next two are about the node of the question, or about all nodes if that is 0. */
         HANDS_OFF,
         HANDS_ON,
-        /** The same, and the node is known to be off. */
+        /** Ends the hands-off of a node that is known to be off. */
         RELEASE,
         /** The finding on the node of the question is not to count. Release 0.5.0 cannot read this. */
-        OVERRULE
+        OVERRULE,
+        /** Owners apply the updates that the service of the question has missed, or else those of its node. */
+        APPLY_UPDATES,
+        /** The member that is asked checks its running services now. */
+        RUN_CHECKS,
+        /** The answer shows that all earlier messages were delivered. The steward then stores what is new. */
+        FLUSH
     }
 
     public OrderCall {

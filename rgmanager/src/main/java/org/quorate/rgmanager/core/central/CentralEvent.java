@@ -54,7 +54,7 @@ public sealed interface CentralEvent {
      * Somebody asks for something by clusvcadm(8).
      *
      * @param target node id of the member asked for, 0 for none
-     * @param domain whether the failover domain is to choose the member
+     * @param domain whether the failover domain is to choose the member; scripts read it as {@code user_arg2}
      */
     record User(ServiceRequest request, ServiceName service, int target, boolean domain) implements CentralEvent {
         @Override

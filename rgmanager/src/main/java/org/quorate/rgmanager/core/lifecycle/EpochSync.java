@@ -1,7 +1,5 @@
 package org.quorate.rgmanager.core.lifecycle;
 
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -197,8 +195,7 @@ public final class EpochSync {
         readiness.agreed(complete);
         var stillHere = List.copyOf(adopted);
         adopted.clear();
-        stillHere.forEach(s -> workers.of(s).accept(Job.own(STATUS, context.self(),
-                "rgmanager has just started")));
+        stillHere.forEach(s -> workers.of(s).accept(Job.afterAdoption()));
         // What was found to have ended needs a place as well, though the managers are the same.
         events.agreed(complete, !concluded.isEmpty());
         tellOfMembers(complete.managers());

@@ -27,6 +27,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.change.ChangeScope;
 import org.quorate.rgmanager.core.change.Delta;
 import org.quorate.rgmanager.core.change.ServiceDelta;
@@ -251,7 +252,7 @@ public final class Reconfiguration {
     }
 
     private Job job(ServiceRequest request) {
-        return new Job(request, 0, false, new Job.Origin.Change(),
+        return new Job(request, 0, RequestPurpose.PLAIN, new Job.Origin.Change(),
                 "version " + next.version() + " of the configuration");
     }
 

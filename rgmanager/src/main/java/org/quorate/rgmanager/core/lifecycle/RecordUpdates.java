@@ -65,10 +65,9 @@ public final class RecordUpdates {
     }
 
     /** A member writes, perhaps this one; all members hear it at the same place among all messages. */
-    public void written(int from, GroupMessage.Write delivered) {
-        var service = delivered.record().name();
+    public void written(int from, GroupMessage.Write write) {
+        var service = write.record().name();
         var before = context.record(service);
-        var write = delivered.asMeant();
         boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
             context.history().add(service, write.decided());

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.replication.Replication;
@@ -54,7 +55,7 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
 
     /** RHCS's result for a disable whose stop has failed is a warning, even if somebody has confirmed the stop. */
     private boolean isDisabledByWord(RgRequest.Act act, RgReply.Ended ended) {
-        return act.request() == ServiceRequest.DISABLE && act.domain() && ended.result() == ServiceResult.WARNING
+        return RequestPurpose.of(act) == RequestPurpose.VOUCHED_STOPPED && ended.result() == ServiceResult.WARNING
                 && context.record(act.service()).holder() == 0;
     }
 

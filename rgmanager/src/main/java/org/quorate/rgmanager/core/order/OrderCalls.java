@@ -53,7 +53,7 @@ public final class OrderCalls {
 
     /** A call that is repeated in a new epoch is applied again, since only some members may have heard the first. */
     public void heard(int from, GroupMessage.Ask ask, OrderCall call) {
-        if (call.equals(OrderCall.APPLY_UPDATES)) {
+        if (call.kind() == Kind.APPLY_UPDATES) {
             applyUpdates(new PeerCalls.Key(from, ask.joining(), ask.id()), ask);
             return;
         }
@@ -64,7 +64,7 @@ public final class OrderCalls {
         }
         if (call.kind() == Kind.RESTART) {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
-        } else if (call.equals(OrderCall.RUN_CHECKS)) {
+        } else if (call.kind() == Kind.RUN_CHECKS) {
             checks.demand(troubles -> peerCalls.answer(key, OwnerChecks.answer(troubles)));
         } else {
             peerCalls.answer(key, answer(ask, call));
@@ -97,6 +97,7 @@ public final class OrderCalls {
             case LIFT_BAN -> (node == 0 ? bannedNodes(service) : List.of(node))
                     .forEach(one -> orders.set(new OrderNames.Ban(service, one).name(), ""));
             case END_BANS -> orders.endBans(call.number());
+            case FLUSH -> orders.flush();
             case RESET_FAILURES -> resetFailures(service);
             case OVERRULE -> sightings.overrule(service, node);
             case UNMANAGE, MANAGE -> {
@@ -106,7 +107,7 @@ public final class OrderCalls {
             case HANDS_OFF -> setHandsOff(node, OrderNames.YES);
             case HANDS_ON -> setHandsOff(node, "");
             case RELEASE -> setHandsOff(node, OrderNames.NO);
-            case RESTART, CHECK_SETTLED -> { /* they concern only the member that is asked */ }
+            case RESTART, CHECK_SETTLED, RUN_CHECKS, APPLY_UPDATES -> { /* they change no shared state */ }
         }
     }
 
@@ -154,9 +155,9 @@ public final class OrderCalls {
             case OVERRULE -> done(ask, "overrule the finding on " + node, "");
             case UNMANAGE -> done(ask, Phrase.TO_UNMANAGE.mark() + " " + call.resource(), "");
             case MANAGE -> done(ask, Phrase.TO_MANAGE.mark() + " " + call.resource(), "");
-            case END_BANS, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
+            case END_BANS, FLUSH, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
             case CHECK_SETTLED -> settling.verdict(call);
-            case RESTART -> throw new AssertionError("a worker answers a restart");
+            case RESTART, RUN_CHECKS, APPLY_UPDATES -> throw new AssertionError(call.kind() + " has its own answer");
         };
     }
 

@@ -99,7 +99,7 @@ public final class OrderRequests {
             case ServiceOrder.HandsOn(int node, boolean isOff) ->
                     forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
             case ServiceOrder.ApplyUpdate(var service) -> applyUpdate(client, service);
-            case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, OrderCall.APPLY_UPDATES.kind());
+            case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, Kind.APPLY_UPDATES);
             case ServiceOrder.Lasting(var act) -> handOver(client, () -> lasting.ask(client, act));
             case ServiceOrder.CopyOrders(var from, var to) -> handOver(client, () -> lasting.copy(client, from, to));
             case ServiceOrder.CopyBans(int from, int to) -> handOver(client, () -> lasting.copy(client, from, to));

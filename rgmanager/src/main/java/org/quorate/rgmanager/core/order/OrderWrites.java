@@ -15,9 +15,6 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 
 /** The orders that this member writes for all managers. */
 final class OrderWrites {
-    /** It ends no ban. Its answer shows that all before it was delivered, and any steward then stores what is new. */
-    private static final OrderCall FLUSH = new OrderCall(OrderCall.Kind.END_BANS, 0);
-
     private final CoreContext context;
     private final PeerCalls peerCalls;
     /** The writes that are not known to be delivered, by client; empty without quorum. */
@@ -57,7 +54,7 @@ final class OrderWrites {
         } else if (context.agreed() && write.sentIn() != epoch) {
             pending.put(client, new Pending(write.messages(), write.then(), epoch));
             write.messages().get().forEach(context::tell);
-            peerCalls.order(context.self(), FLUSH, answer -> {
+            peerCalls.order(context.self(), OrderCall.FLUSH, answer -> {
                 if (epoch == context.members().epoch() && pending.containsKey(client)) {
                     pending.remove(client).then().accept(answer.result() == ServiceResult.SUCCESS);
                 }

@@ -117,6 +117,11 @@ public final class Orders {
                             + " has ended");
                     context.touchWithRelatives(ban.service());
                 });
+        flush();
+    }
+
+    /** Has the steward store the orders that are new, and wait for the end of the next ban. */
+    void flush() {
         due = true;
         watchBans();
     }

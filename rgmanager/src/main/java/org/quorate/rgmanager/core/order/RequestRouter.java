@@ -26,6 +26,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.cli.ShortList;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.probe.Probes;
@@ -158,7 +159,7 @@ public final class RequestRouter {
         }
     }
 
-    /** Of members what all go by; of others what cluster.conf says. */
+    /** The nodes in maintenance: members by their own announcement, absent nodes by cluster.conf. */
     private List<Integer> maintained() {
         return context.configuration().nodes().keySet().stream().filter(n -> context.isMaintained(n)
                 || !context.isOnline(n) && context.configuration().maintained().contains(n)).toList();
@@ -184,7 +185,7 @@ public final class RequestRouter {
         }
     }
 
-    /** Goes on with the clients that wait, unless it is still for the same. */
+    /** Repeats the waiting requests, except those whose broadcast is still under way in this epoch. */
     public void look() {
         outcomes.look();
         if (waiting.isEmpty() || context.isSyncing()) {
@@ -201,7 +202,7 @@ public final class RequestRouter {
         }
     }
 
-    /** All have heard that starts are locked, or are not any more: so has the client that asked for it. */
+    /** Answers the client that locked or unlocked starts, now that all members have heard of it. */
     public void startsLocked(int from, boolean locked) {
         if (from != context.self()) {
             return;
@@ -234,7 +235,7 @@ public final class RequestRouter {
         return context.declared().stream().sorted().map(service -> Replication.summary(context, service)).toList();
     }
 
-    /** One decides for all. Another one does when that is gone. */
+    /** Passes a request to the member that decides for all, and to its successor if that member leaves. */
     private void askMaster(long client, RgRequest.Act act, int timesLeft) {
         int master = decider(act.service());
         if (master == 0) {
@@ -261,13 +262,14 @@ public final class RequestRouter {
             // Not by our worker: while that waited, the other member could not ask us to start it here after all.
             forward(client, act.target(), act, 1);
         } else {
-            // Nobody has said where: not here, while this node is in maintenance or a rule has a say.
+            // An enable without a target starts here, unless maintenance or a rule speaks against this node.
             boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
                     || context.exclusion(act.service(), context.self()).isPresent()
                     || context.lack(act.service(), context.self()).isPresent()
                     || context.configuration().relations().concern(act.service())
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);
-            workers.of(act.service()).accept(new Job(act.request(), act.target(), act.domain() || elsewhere,
+            var purpose = elsewhere ? RequestPurpose.DOMAIN_CHOOSES : RequestPurpose.of(act);
+            workers.of(act.service()).accept(new Job(act.request(), act.target(), purpose,
                     new Job.Origin.Client(client), asked(act.request())));
         }
     }
@@ -286,21 +288,21 @@ public final class RequestRouter {
                 context.records().version(service) + 1, false, true, List.of()));
     }
 
-    /** Nobody is served by an interruption where the service is to stay where it is. */
+    /** Whether a move names the present owner. Such a move must not interrupt the service. */
     private boolean isThereAlready(RgRequest.Act act) {
         var record = context.record(act.service());
         return act.request() == RELOCATE && record.is(STARTED) && record.owner() == act.target()
                 && context.isOnline(act.target());
     }
 
-    /** What runs though cluster.conf has it no more, and what somebody vouches for, is nothing to decide about. */
+    /** Whether one member decides for all. It does not for a removed service, or for a vouched disable. */
     private boolean isForMaster(RgRequest.Act act) {
-        boolean vouched = act.request() == DISABLE && act.domain();
+        boolean vouched = RequestPurpose.of(act) == RequestPurpose.VOUCHED_STOPPED;
         return context.isUnit(act.service()) ? context.configuration().replicated().has(act.service())
                 : context.central() && context.configuration().has(act.service()) && !vouched;
     }
 
-    /** What cluster.conf has no more and still runs, frozen or since it could not be stopped, can be ended. */
+    /** A service that was removed from cluster.conf can still be disabled or unfrozen while it may run. */
     private boolean isKnown(ServiceName service, ServiceRequest request) {
         var record = context.record(service);
         return context.configuration().has(service) || (request == DISABLE || request == UNFREEZE)
@@ -321,7 +323,7 @@ public final class RequestRouter {
     }
 
     private void forward(long client, int member, RgRequest.Act act, int timesLeft) {
-        peerCalls.ask(member, act.request(), act.service(), act.target(), act.domain(),
+        peerCalls.ask(member, act.request(), act.service(), act.target(), RequestPurpose.of(act),
                 asked(act.request()), answer -> {
             int holder = context.record(act.service()).holder();
             if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(holder)) {
@@ -354,7 +356,7 @@ public final class RequestRouter {
             peerCalls.answer(key, new Answer(ServiceResult.NO_SERVICE, 0, unknown(ask.service())));
             return;
         }
-        workers.of(ask.service()).accept(new Job(ask.request(), ask.target(), ask.domain(),
+        workers.of(ask.service()).accept(new Job(ask.request(), ask.target(), ask.purpose(),
                 new Job.Origin.Peer(key), ask.why().isEmpty() ? context.nameOf(from) + " asks" : ask.why()));
     }
 
@@ -366,7 +368,7 @@ public final class RequestRouter {
                     sayUnlessWell(service, job, answer);
             case Job.Origin.Client(long client) -> {
                 int holder = context.record(service).holder();
-                var act = new RgRequest.Act(job.request(), service, job.target(), job.domain());
+                var act = new RgRequest.Act(job.request(), service, job.target(), job.purpose().flag());
                 if (answer.result() == ServiceResult.NOT_HERE && context.isOnline(holder)) {
                     forward(client, holder, act, FORWARDS);
                 } else {
@@ -375,13 +377,13 @@ public final class RequestRouter {
             }
             case Job.Origin.Peer(var question) -> {
                 peerCalls.answer(question, answer);
-                seeToWhatIsLeft(service, question);
+                continueOrphanedRecovery(service, question);
             }
         }
     }
 
-    /** Who asked for a recovery is gone and will not go on with it elsewhere: then whoever tried it last does. */
-    private void seeToWhatIsLeft(ServiceName service, PeerCalls.Key question) {
+    /** If the manager that coordinated a recovery has left, the member that it asked last continues it. */
+    private void continueOrphanedRecovery(ServiceName service, PeerCalls.Key question) {
         boolean recovers = context.agreed() && !context.central() && context.record(service).is(RECOVERING);
         if (recovers && !peerCalls.isAwaited(question)) {
             workers.of(service).accept(Job.own(RELOCATE, 0,

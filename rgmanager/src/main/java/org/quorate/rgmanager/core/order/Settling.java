@@ -80,7 +80,8 @@ public final class Settling {
     public void heard(GroupMessage message) {
         boolean idle = message instanceof GroupMessage.Reply || message instanceof GroupMessage.Decided
                 || message instanceof GroupMessage.Ask ask && PeerCalls.namesNoService(ask)
-                && ask.orders().stream().allMatch(order -> order.kind() == OrderCall.Kind.CHECK_SETTLED);
+                && ask.orders().stream().allMatch(order -> order.kind() == OrderCall.Kind.CHECK_SETTLED
+                        || order.kind() == OrderCall.Kind.RUN_CHECKS);
         messages += idle ? 0 : 1;
     }
 

@@ -166,7 +166,7 @@ public final class EventMaster {
             return;
         }
         queue.add(new Item.Asked(question,
-                new CentralEvent.User(ask.request(), ask.service(), ask.target(), ask.domain())));
+                new CentralEvent.User(ask.request(), ask.service(), ask.target(), ask.purpose().flag())));
     }
 
     /** Whether this member is the master and decides about something. */

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;
 import org.quorate.rgmanager.core.central.EventStep;
@@ -199,7 +200,8 @@ final class EventRun {
         boolean administratorStops = event instanceof CentralEvent.User user && user.isStop()
                 && user.service().equals(order.service())
                 && (order.request() == ServiceRequest.STOP || order.request() == ServiceRequest.STOP_USER);
-        peerCalls.ask(order.member(), order.request(), order.service(), order.target(), administratorStops,
+        var purpose = administratorStops ? RequestPurpose.ADMINISTRATOR_STOPS : RequestPurpose.PLAIN;
+        peerCalls.ask(order.member(), order.request(), order.service(), order.target(), purpose,
                 "the event master decides: " + event.line(), answer -> {
             if (awaited == mine) {
                 if (!answer.why().isEmpty() && !ScriptCodes.isDone(answer.result())

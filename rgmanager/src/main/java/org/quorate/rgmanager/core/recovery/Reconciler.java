@@ -21,6 +21,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OwedFailback;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
@@ -330,7 +331,7 @@ public final class Reconciler {
                 if (node == context.self()) {
                     workers.of(service).accept(Job.ofReconciler(ServiceRequest.START, node, why));
                 } else {
-                    peerCalls.ask(node, ServiceRequest.START, service, node, true, why,
+                    peerCalls.ask(node, ServiceRequest.START, service, node, RequestPurpose.RECONCILER_CHOSE, why,
                             answer -> ended(service, answer));
                 }
             }
@@ -345,7 +346,7 @@ public final class Reconciler {
                 case DISABLED -> Job.ofReconciler(ServiceRequest.DISABLE, 0, why);
             });
             case Target.MakeRoom(int node, var others, var why) -> peerCalls.ask(node, ServiceRequest.STOP,
-                    others.getLast(), 0, false, why, answer -> ended(service, answer));
+                    others.getLast(), 0, RequestPurpose.PLAIN, why, answer -> ended(service, answer));
             case Target.Stay _, Target.Wait _, Target.Mark _ -> throw new AssertionError(target + " is no request");
         }
     }
@@ -361,7 +362,7 @@ public final class Reconciler {
         if (!attempts.containsKey(service)) {
             unplan(service);
         }
-        if (job.request() == ServiceRequest.START && job.domain() && targets.hasPreferences(service)) {
+        if (job.purpose() == RequestPurpose.RECONCILER_CHOSE && targets.hasPreferences(service)) {
             tracks.of(service).doubt(context.self());
             changed.add(service);
         }

@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -47,7 +48,7 @@ final class AdminRequests {
     /** Begins a plan; {@code then} gets its failure, if it has one. */
     @FunctionalInterface
     interface Plans {
-        void begin(Goal goal, boolean vouched, Consumer<Optional<Answer>> then);
+        void begin(Goal goal, RequestPurpose purpose, Consumer<Optional<Answer>> then);
     }
 
     private record Request(PeerCalls.Key key, GroupMessage.Ask ask) {}
@@ -135,7 +136,7 @@ final class AdminRequests {
     /** Without a primary to demote, the service's record is written first, so that no instance starts again. */
     private void disable(Request request) {
         var ask = request.ask();
-        Runnable stop = () -> plans.begin(Goal.of(Goal.Primary.ENDS, 0, ask.why()), isVouched(ask),
+        Runnable stop = () -> plans.begin(Goal.of(Goal.Primary.ENDS, 0, ask.why()), passedOn(ask),
                 failure -> end(request, failure.orElse(new Answer(ServiceResult.SUCCESS, 0, ""))));
         if (instances.head().is(DISABLED)) {
             // No plan and no write would say that an administrator has taken note of a failure.
@@ -148,8 +149,9 @@ final class AdminRequests {
         }
     }
 
-    private static boolean isVouched(GroupMessage.Ask ask) {
-        return ask.request() == ServiceRequest.DISABLE && ask.domain();
+    /** An administrator's word that nothing runs holds for each step of the request. No other purpose is passed on. */
+    private static RequestPurpose passedOn(GroupMessage.Ask ask) {
+        return ask.purpose() == RequestPurpose.VOUCHED_STOPPED ? ask.purpose() : RequestPurpose.PLAIN;
     }
 
     /** The service's own flag is set first and cleared last, so no instance is frozen without clustat showing it. */
@@ -167,13 +169,13 @@ final class AdminRequests {
     private void askInstances(Request request, Runnable then) {
         var each = PlanRun.countDown(context.configuration().nodes().size(), then);
         instances.nodes(_ -> true).forEach(node -> peers.ask(context.self(), request.ask().request(),
-                instances.on(node), 0, false, request.ask().why(), _ -> each.run()));
+                instances.on(node), 0, RequestPurpose.PLAIN, request.ask().why(), _ -> each.run()));
     }
 
     private void change(Request request, Goal goal) {
         planner.starts().clear();
         planner.promotions().clear();
-        plans.begin(goal, false, failure -> failure.ifPresentOrElse(answer -> end(request, answer),
+        plans.begin(goal, RequestPurpose.PLAIN, failure -> failure.ifPresentOrElse(answer -> end(request, answer),
                 () -> await(request, request.ask().request() == ServiceRequest.RESTART ? request.ask().target() : 0)));
     }
 
@@ -196,7 +198,7 @@ final class AdminRequests {
     }
 
     private void askThen(Request request, int node, ServiceRequest what, ServiceName unit, Runnable then) {
-        peers.ask(node, what, unit, 0, isVouched(request.ask()), request.ask().why(), answer -> {
+        peers.ask(node, what, unit, 0, passedOn(request.ask()), request.ask().why(), answer -> {
             if (answer.result() != ServiceResult.SUCCESS) {
                 end(request, answer);
             } else if (request == queue.peek()) {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Track;
@@ -81,7 +82,7 @@ final class Coordinator {
             countFailures();
             pursue(goal());
             if (run.isEmpty()) {
-                roll.next().ifPresent(goal -> begin(goal, false, failure -> roll.ended(goal, failure)));
+                roll.next().ifPresent(goal -> begin(goal, RequestPurpose.PLAIN, failure -> roll.ended(goal, failure)));
             }
         }
         requests.answerWaiting(run.isPresent());
@@ -178,7 +179,7 @@ final class Coordinator {
     /** A primary that its agents' scores have chosen may strand a follower, and nobody has accepted that. */
     private void pursue(Goal goal) {
         int before = instances.primary();
-        begin(goal, false, _ -> {
+        begin(goal, RequestPurpose.PLAIN, _ -> {
             if (instances.primary() != before && instances.primary() != goal.target()) {
                 track().doubt(instances.primary());
             }
@@ -212,7 +213,7 @@ final class Coordinator {
                 && scores.score(primary).filter(own -> own < scores.score(other).orElse(own)).isPresent();
     }
 
-    private void begin(Goal goal, boolean vouched, Consumer<Optional<Answer>> then) {
+    private void begin(Goal goal, RequestPurpose purpose, Consumer<Optional<Answer>> then) {
         var plan = planner.toward(goal);
         if (plan.steps().isEmpty()) {
             then.accept(Optional.empty());
@@ -220,7 +221,7 @@ final class Coordinator {
         }
         String why = goal.why().isEmpty() ? planner.why(plan) : goal.why();
         new Decisions(context).tell(instances.service(), kindOf(goal), plan.words(context::nameOf), why);
-        var order = new PlanRun.Order(goal.primary() == Goal.Primary.ENDS, vouched, why);
+        var order = new PlanRun.Order(goal.primary() == Goal.Primary.ENDS, purpose, why);
         run = Optional.of(new PlanRun(instances, peers, plan, order, new PlanRun.Listener() {
             @Override
             public void stepEnded(Plan ended, Plan.Step step) {

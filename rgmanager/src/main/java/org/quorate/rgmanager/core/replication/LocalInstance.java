@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.plan.PlanCall;
@@ -102,7 +103,7 @@ final class LocalInstance {
                 }
                 promoted &= call.step() != Plan.Step.PROMOTE;
                 context.units().begin(ask.service(), call.plan());
-                workers.of(ask.service()).accept(new Job(ask.request(), 0, ask.domain(), new Job.Origin.Peer(key),
+                workers.of(ask.service()).accept(new Job(ask.request(), 0, ask.purpose(), new Job.Origin.Peer(key),
                         ask.why()));
             }
             case CHECKED, PROMOTED -> awaited.put(key, call.phase());
@@ -221,8 +222,8 @@ final class LocalInstance {
             waiting.get().resume();
         } else if (waiting.isPresent() && context.agreed() && !primaryTold) {
             primaryTold = true;
-            workers.of(service).accept(new Job(ServiceRequest.STOP, 0, false, new Job.Origin.Instance(),
-                    "its instance is about to stop"));
+            workers.of(service).accept(new Job(ServiceRequest.STOP, 0, RequestPurpose.PLAIN,
+                    new Job.Origin.Instance(), "its instance is about to stop"));
         }
         primaryTold &= waiting.isPresent();
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.plan.Plan.Step;
 import org.quorate.rgmanager.core.plan.PlanCall;
@@ -39,9 +40,9 @@ final class PlanRun {
      * How the steps are asked for.
      *
      * @param disables whether an administrator disables the service
-     * @param vouched  whether they say that nothing of it runs
+     * @param purpose  says whether an administrator vouches that nothing of the service runs
      */
-    record Order(boolean disables, boolean vouched, String why) {}
+    record Order(boolean disables, RequestPurpose purpose, String why) {}
 
     /** Hears how the plan goes. */
     interface Listener {
@@ -171,7 +172,7 @@ final class PlanRun {
         var request = !stops ? ServiceRequest.START_REMOTE : order.disables() ? ServiceRequest.DISABLE
                 : ServiceRequest.STOP;
         var unit = step == Step.DEMOTE || step == Step.PROMOTE ? plan.service() : instances.on(node);
-        asked.add(peers.askForPlan(node, request, unit, order.vouched(), new PlanCall(plan, step, phase), order.why(),
+        asked.add(peers.askForPlan(node, request, unit, order.purpose(), new PlanCall(plan, step, phase), order.why(),
                 then));
     }
 

@@ -19,6 +19,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -43,11 +44,8 @@ public final class RequestPlans {
      * Begins a request.
      *
      * @param target node id of the member asked for, 0 for none
-     * @param domain with ENABLE: whether the failover domain chooses the member; with START: whether the reconciler
-     *               has chosen this one; with DISABLE: whether who asks has seen to it that nothing of the service
-     *               runs; with a stop, see {@link Intent#of}
      */
-    public RequestStep begin(ServiceRequest request, ServiceName service, int target, boolean domain) {
+    public RequestStep begin(ServiceRequest request, ServiceName service, int target, RequestPurpose purpose) {
         var context = new ServiceContext(service, cluster);
         if (request == ServiceRequest.ENABLE && cluster.configuration().replicated().has(service)) {
             // Its coordinator asks, and starts it once this is written.
@@ -58,12 +56,11 @@ public final class RequestPlans {
             return Answer.because(ServiceResult.INVALID, "only its plans start or move " + service);
         }
         return switch (request) {
-            case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, domain);
-            case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, domain);
+            case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, purpose);
+            case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, purpose);
             case RESTART -> restart(context);
             case RELOCATE -> new Relocating(context).relocate(target, answer -> answer);
-            // With this member for its target it is the first check of what was left running here.
-            case STATUS -> target == cluster.self() ? new Checking(context).checkAdopted()
+            case STATUS -> purpose == RequestPurpose.AFTER_ADOPTION ? new Checking(context).checkAdopted()
                     : new Checking(context).check();
             case STATUS_ELSEWHERE -> inquire(context, () -> Answer.of(ServiceResult.NO));
             case ARRIVED -> inquire(context, () -> new RequestStep.NotArrived(() -> Answer.of(ServiceResult.NO)));
@@ -99,28 +96,29 @@ public final class RequestPlans {
                 .orElseGet(() -> new RestartingResource(context).restart(running, path));
     }
 
-    private RequestStep start(ServiceRequest request, ServiceContext context, int target, boolean domain) {
+    private RequestStep start(ServiceRequest request, ServiceContext context, int target, RequestPurpose purpose) {
         var starting = new Starting(context);
         return switch (request) {
             case START_RECOVER, START_REMOTE -> starting.startFor(request);
             case ENABLE -> {
-                if (domain) {
+                if (purpose == RequestPurpose.DOMAIN_CHOOSES) {
                     yield starting.followDomain();
                 }
                 yield target == 0 || target == cluster.self() ? starting.start(request)
                         : new RequestStep.Ask(target, request, answer -> answer);
             }
-            default -> starting.start(request, domain);
+            default -> starting.start(request, purpose == RequestPurpose.RECONCILER_CHOSE);
         };
     }
 
-    private RequestStep stop(ServiceRequest request, ServiceContext context, boolean flagged) {
-        boolean byAdministrator = Intent.of(request, cluster.central(), flagged) == Intent.STOP;
+    private RequestStep stop(ServiceRequest request, ServiceContext context, RequestPurpose purpose) {
+        boolean byAdministrator = Intent.of(request, cluster.central(), purpose) == Intent.STOP;
+        var stopping = new Stopping(context, purpose == RequestPurpose.VOUCHED_STOPPED);
         // If it is stopped already, a write is needed all the same: its intent ends the attempts to start it.
-        return new Stopping(context, flagged).stop(request == ServiceRequest.STOP_EXITING ? STOP : request, stopped ->
+        return stopping.stop(request == ServiceRequest.STOP_EXITING ? STOP : request, stopped ->
                 byAdministrator && stopped.isDone() && cluster.isStartDue(context.name())
                         ? new RequestStep.Write(r -> Optional.of(r).filter(_ -> r.is(STOPPED)), false, () -> stopped,
-                                () -> stop(request, context, flagged))
+                                () -> stop(request, context, purpose))
                         : stopped);
     }
 

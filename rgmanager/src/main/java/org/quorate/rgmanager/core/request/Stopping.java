@@ -31,7 +31,7 @@ final class Stopping {
         this(context, false);
     }
 
-    /** One that is asked for by somebody who may have said that nothing of the service runs. */
+    /** With {@code vouched}, an administrator has given the word that nothing of the service runs. */
     Stopping(ServiceContext context, boolean vouched) {
         this.context = context;
         this.vouched = vouched;

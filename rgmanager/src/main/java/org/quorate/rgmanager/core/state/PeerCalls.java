@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -48,21 +49,21 @@ public final class PeerCalls {
     }
 
     /**
-     * Asks.
+     * Sends a request to one member.
      *
-     * @param why  what for
+     * @param why  the reason, for the log
      * @param then is given the answer, {@link ServiceResult#NO_NODE} if the member goes before it comes
      */
-    public void ask(int to, ServiceRequest request, ServiceName service, int target, boolean domain, String why,
-            Consumer<Answer> then) {
-        put(new GroupMessage.Ask(to, context.members().joining(), ++last, request, service, target, domain, false, why),
-                then);
+    public void ask(int to, ServiceRequest request, ServiceName service, int target, RequestPurpose purpose,
+            String why, Consumer<Answer> then) {
+        put(new GroupMessage.Ask(to, context.members().joining(), ++last, request, service, target, purpose, false,
+                why), then);
     }
 
     /** Asks the member that decides for all what is to be done, and to have it done. */
     public void askMaster(int to, RgRequest.Act act, String why, Consumer<Answer> then) {
         put(new GroupMessage.Ask(to, context.members().joining(), ++last, act.request(), act.service(), act.target(),
-                act.domain(), true, why), then);
+                RequestPurpose.of(act), true, why), then);
     }
 
     /**
@@ -70,10 +71,10 @@ public final class PeerCalls {
      *
      * @return the id of the question, for {@link #cancel}
      */
-    public long askForPlan(int to, ServiceRequest request, ServiceName unit, boolean vouched, PlanCall call, String why,
-            Consumer<Answer> then) {
+    public long askForPlan(int to, ServiceRequest request, ServiceName unit, RequestPurpose purpose, PlanCall call,
+            String why, Consumer<Answer> then) {
         long id = ++last;
-        put(new GroupMessage.Ask(to, context.members().joining(), id, request, unit, 0, vouched, false, why,
+        put(new GroupMessage.Ask(to, context.members().joining(), id, request, unit, 0, purpose, false, why,
                 List.of(call), List.of()), then);
         return id;
     }
@@ -81,15 +82,15 @@ public final class PeerCalls {
     /** Has all members apply an order, and one answer. The request in the message is a placeholder. */
     public void order(int to, ServiceName service, int node, OrderCall order, String why, Consumer<Answer> then) {
         put(new GroupMessage.Ask(to, context.members().joining(), ++last, ServiceRequest.STATUS_INQUIRY, service, node,
-                false, false, why, List.of(), List.of(order)), then);
+                RequestPurpose.PLAIN, false, why, List.of(), List.of(order)), then);
     }
 
-    /** The same for an order that is about no service. */
+    /** Sends an order that is about no service and no node. */
     public void order(int to, OrderCall order, Consumer<Answer> then) {
         order(to, 0, order, then);
     }
 
-    /** The same for an order that is about a node. */
+    /** Sends an order that is about a node. */
     public void order(int to, int node, OrderCall order, Consumer<Answer> then) {
         order(to, NOBODYS, node, order, "", then);
     }

@@ -3,31 +3,33 @@ package org.quorate.rgmanager.core.worker;
 import java.util.EnumSet;
 import java.util.Set;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.state.PeerCalls;
 
 /**
  * A request that waits for a service's worker, or is being carried out.
  *
- * @param request what
+ * @param request the verb
  * @param target  node id of the member that it is about, 0 for none
- * @param domain  whether the failover domain chooses the member
+ * @param purpose what the request means beyond its verb
  * @param origin  who awaits the answer
  * @param why     for the log
  * @param resource the path of the one resource that is to be restarted; empty for a job about the whole service
  */
-public record Job(ServiceRequest request, int target, boolean domain, Origin origin, String why, String resource) {
+public record Job(ServiceRequest request, int target, RequestPurpose purpose, Origin origin, String why,
+        String resource) {
     private static final Set<ServiceRequest> END_A_CHECK = EnumSet.of(ServiceRequest.STOP, ServiceRequest.STOP_USER,
             ServiceRequest.STOP_EXITING, ServiceRequest.DISABLE, ServiceRequest.RESTART, ServiceRequest.RELOCATE,
             ServiceRequest.MIGRATE, ServiceRequest.FREEZE);
 
     /** A job about the whole service. */
-    public Job(ServiceRequest request, int target, boolean domain, Origin origin, String why) {
-        this(request, target, domain, origin, why, "");
+    public Job(ServiceRequest request, int target, RequestPurpose purpose, Origin origin, String why) {
+        this(request, target, purpose, origin, why, "");
     }
 
     /** The restart of one resource. As after any conditional start, a check follows at once if it fails. */
     public static Job ofResource(String path, Origin origin, String why) {
-        return new Job(ServiceRequest.CONDITIONAL_START, 0, false, origin, why, path);
+        return new Job(ServiceRequest.CONDITIONAL_START, 0, RequestPurpose.PLAIN, origin, why, path);
     }
 
     /** Whether it is part of taking a new configuration into use, while all others have to wait. */
@@ -61,12 +63,12 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
                 && (request == ServiceRequest.START_REMOTE || request == ServiceRequest.START_RECOVER);
     }
 
-    /** The same job, for which nobody waits any more. */
+    /** A copy of this job whose answer nobody awaits. */
     Job detached() {
-        return new Job(request, target, domain, new Origin.Self(), why);
+        return new Job(request, target, purpose, new Origin.Self(), why);
     }
 
-    /** Who wants it. */
+    /** The source of a job, which also gets its answer. */
     public sealed interface Origin {
         /** This manager itself: nobody awaits an answer. */
         record Self() implements Origin {}
@@ -98,12 +100,19 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
 
     /** A job that this manager gives itself. */
     public static Job own(ServiceRequest request, int target, String why) {
-        return new Job(request, target, false, new Origin.Self(), why);
+        return new Job(request, target, RequestPurpose.PLAIN, new Origin.Self(), why);
+    }
+
+    /** The first check of a service that the previous manager left running. */
+    public static Job afterAdoption() {
+        return new Job(ServiceRequest.STATUS, 0, RequestPurpose.AFTER_ADOPTION, new Origin.Self(),
+                "rgmanager has just started");
     }
 
     /** A job of this manager's reconciler. */
     public static Job ofReconciler(ServiceRequest request, int target, String why) {
-        return new Job(request, target, request == ServiceRequest.START, new Origin.Reconciler(), why);
+        var purpose = request == ServiceRequest.START ? RequestPurpose.RECONCILER_CHOSE : RequestPurpose.PLAIN;
+        return new Job(request, target, purpose, new Origin.Reconciler(), why);
     }
 
     public boolean isOfReconciler() {
@@ -112,12 +121,13 @@ public record Job(ServiceRequest request, int target, boolean domain, Origin ori
 
     /** The stop of resources that may run here against the service's record. */
     static Job forStrays() {
-        return new Job(ServiceRequest.STOP, 0, false, new Origin.Stray(), "its record does not give it to this node");
+        return new Job(ServiceRequest.STOP, 0, RequestPurpose.PLAIN, new Origin.Stray(),
+                "its record does not give it to this node");
     }
 
     /** A service is to stop since what it depends on does not run. */
     public static Job ownForDependency(String why) {
-        return new Job(ServiceRequest.STOP, 0, false, new Origin.Dependency(), why);
+        return new Job(ServiceRequest.STOP, 0, RequestPurpose.PLAIN, new Origin.Dependency(), why);
     }
 
     /** Whether it is only due as long as what the service depends on does not run. */

@@ -6,6 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 
@@ -45,7 +46,7 @@ public final class MigrationTargets {
     void noMore() {
         expecting.stream().filter(context::isOnline).toList().forEach(target -> {
             expecting.remove(target);
-            peerCalls.ask(target, ARRIVED, service, 0, false, "its migration has ended", answer -> {
+            peerCalls.ask(target, ARRIVED, service, 0, RequestPurpose.PLAIN, "its migration has ended", answer -> {
                 if (answer.result() != ServiceResult.NO && answer.result() != ServiceResult.YES) {
                     expecting.add(target);
                 }

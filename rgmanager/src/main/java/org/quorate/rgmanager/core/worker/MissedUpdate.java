@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.change.ChangeScope;
 import org.quorate.rgmanager.core.change.Delta;
 import org.quorate.rgmanager.core.change.InstanceChange;
@@ -72,8 +73,8 @@ public final class MissedUpdate {
         }
         boolean due = ordered.get() == context.configuration().version() && runsBy().isPresent();
         ordered = Optional.empty();
-        return Optional.of(new Job(ServiceRequest.CONDITIONAL_STOP, 0, false, new Job.Origin.Resume(), WHY))
-                .filter(_ -> due);
+        return Optional.of(new Job(ServiceRequest.CONDITIONAL_STOP, 0, RequestPurpose.PLAIN,
+                new Job.Origin.Resume(), WHY)).filter(_ -> due);
     }
 
     /** After an update that was taken back, later ones are to reach the service as if there had been none. */
@@ -111,7 +112,7 @@ public final class MissedUpdate {
     private RequestStep restartWhole() {
         tree.root().orElseThrow().unmark();
         context.configuration().root(service).orElseThrow().unmark();
-        return new RequestPlans(context).begin(ServiceRequest.STOP, service, 0, false);
+        return new RequestPlans(context).begin(ServiceRequest.STOP, service, 0, RequestPurpose.PLAIN);
     }
 
     private Delta mark() {

@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -110,11 +111,11 @@ final class StepRunner {
         request = job.request();
         cause = job.why();
         forChange = job.isForChange() && request == ServiceRequest.STOP;
-        intent = job.isForChange() ? Intent.RUN : Intent.of(request, context.central(), job.domain());
+        intent = job.isForChange() ? Intent.RUN : Intent.of(request, context.central(), job.purpose());
         expectations = permission.arrival().expectations();
         asking = job.origin() instanceof Job.Origin.Peer(var question) ? question.from() : 0;
-        enables = request == ServiceRequest.ENABLE || asking != 0 && (job.domain() || context.central()
-                || context.isUnit(service));
+        enables = request == ServiceRequest.ENABLE || asking != 0 && (job.purpose().letsPeerEnable()
+                || context.central() || context.isUnit(service));
         relocating = false;
         expecting = Optional.empty();
         if (job.origin() instanceof Job.Origin.Resume) {
@@ -127,7 +128,7 @@ final class StepRunner {
             return;
         }
         go(job.origin() instanceof Job.Origin.Stray ? plans.clear(service)
-                : plans.begin(request, service, job.target(), job.domain()));
+                : plans.begin(request, service, job.target(), job.purpose()));
     }
 
     /** Takes step after step until one has to wait for something. */
@@ -243,8 +244,7 @@ final class StepRunner {
         boolean failedStart = record().is(STARTING) && changed.get().is(STARTING)
                 && record().owner() == changed.get().owner();
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
-                failedStart ? List.of() : decisions.of(record(), changed.get(), request, cause), intent, failedStart)
-                .asSent());
+                failedStart ? List.of() : decisions.of(record(), changed.get(), request, cause), intent, failedStart));
         return Optional.empty();
     }
 
@@ -367,7 +367,8 @@ final class StepRunner {
         long number = ++numbers;
         waitFor(new WaitCondition.Reply(number, starts));
         boolean enabling = enables && ask.isStart() && record().is(DISABLED);
-        peerCalls.ask(ask.target(), request, service, 0, enabling, cause, answer -> {
+        var purpose = enabling ? RequestPurpose.ENABLING : RequestPurpose.PLAIN;
+        peerCalls.ask(ask.target(), request, service, 0, purpose, cause, answer -> {
             if (waiting instanceof WaitCondition.Reply(long awaited, _) && awaited == number) {
                 go(ask.then().apply(ask.isStart() ? sure(answer) : answer));
             }
@@ -375,9 +376,8 @@ final class StepRunner {
     }
 
     /**
-     * A start that a member says it has not begun was refused, and others may be asked; so is one whose member is gone.
-     * RHCS takes the first for uncertain, where something else has just begun there or the member is ending, and leaves
-     * the service to nobody.
+     * Turns each answer that proves that a remote start has not begun, or that its member is gone, into a plain
+     * failure, so that the next member is asked. RHCS takes these answers for uncertain, and leaves the service down.
      */
     static Answer sure(Answer answer) {
         return switch (answer.result()) {

@@ -14,10 +14,10 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -297,7 +297,7 @@ public final class Worker {
         }
         boolean settled = context.isOnline(record().owner()) || record().is(DISABLED, FAILED)
                 || record().is(STOPPED) && context.note(service).intent() == Intent.STOP;
-        return job.request() == ServiceRequest.START && job.domain() && settled
+        return job.purpose() == RequestPurpose.RECONCILER_CHOSE && settled
                 ? Optional.of("it is " + record().state().text()) : Optional.empty();
     }
 

@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.placement.Targets;
@@ -93,7 +94,8 @@ final class TracedCluster {
     }
 
     Answer request(int node, ServiceRequest request, ServiceName service, int target, boolean domain) {
-        return carryOut(node, service, new RequestPlans(around(node)).begin(request, service, target, domain),
+        var purpose = RequestPurpose.of(request, domain);
+        return carryOut(node, service, new RequestPlans(around(node)).begin(request, service, target, purpose),
                 request == ServiceRequest.MIGRATE);
     }
 
