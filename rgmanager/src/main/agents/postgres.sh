@@ -174,6 +174,7 @@ validate() {
     attributes="$attributes postgres-$name-slots postgres-$name-settings postgres-$name-login"
     attributes="$attributes postgres-$name-trials postgres-$name-archiver postgres-$name-order"
     attributes="$attributes postgres-$name-port postgres-$name-holdings"
+    watermark=postgres-$name-watermark
     # The server's user may be unable to enter the current directory.
     cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"
 }
@@ -290,7 +291,8 @@ own_state() {
 
 stop() {
     find_processes
-    [ -z "$servers" ] || lacks_quorum || delegate STOP
+    # After a demotion there is no server, but the supervisor has yet to store where the WAL ends.
+    { [ -z "$servers" ] && ! { find_supervisor && is_running "$supervisor"; }; } || lacks_quorum || delegate STOP
     end_processes || return
     if [ -e "$run/started" ] && ! lacks_quorum; then
         withdraw 2> /dev/null

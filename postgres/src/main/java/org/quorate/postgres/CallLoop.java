@@ -67,7 +67,7 @@ final class CallLoop {
         var programs = new Programs(resource);
         directory = new DataDirectory(resource, programs);
         server = new LocalServer(resource, programs, directory);
-        jobs = new CopyJobs(resource, programs);
+        jobs = new CopyJobs(resource, programs, directory);
         access = new ReplicationAccess(resource, server);
         wal = new WalFolder(resource, programs, directory);
         logins = new LoginTrials(resource, programs);
@@ -201,6 +201,9 @@ final class CallLoop {
                 if (step instanceof Step.Answer answer) {
                     noteRole(new Facts(view, facts.data(), facts.server(), facts.job(), source));
                     logged = call.isCheck() ? "" : logged;
+                    view.filter(_ -> answer.result() != Step.Result.FAILURE && (call.isCheck()
+                            || facts.server().is(Server.Phase.ABSENT, Server.Phase.STOPPING)))
+                            .ifPresent(cluster -> directory.restamp(facts, cluster.self()));
                     return answer;
                 }
                 try {
@@ -224,7 +227,9 @@ final class CallLoop {
         var job = jobs.observe();
         Data data;
         try {
-            data = directory.observe(view.map(cluster -> cluster.record().timeline()).orElse(0));
+            data = directory.observe(view.map(cluster -> cluster.record().timeline()).orElse(0),
+                    server.process().isEmpty() || view.filter(cluster -> !cluster.hasPrimary()
+                            && cluster.record().primary().equals(cluster.self())).isPresent());
         } catch (IOException unreadable) {
             // A server must be stopped whatever has become of its files, and a copy may be about to replace them.
             data = Optional.of(directory.unreadable()).filter(some -> call.action() == Call.Action.STOP
@@ -282,11 +287,15 @@ final class CallLoop {
             case Step.EndForeignSenders() -> server.endForeignSenders();
             case Step.WriteMark(var mark) -> directory.write(mark);
             case Step.RemoveRequests() -> directory.removeRequests();
-            case Step.StartServer(boolean asStandby) -> server.start(asStandby, view.orElseThrow().self());
+            case Step.StartServer(boolean asStandby) -> {
+                directory.stamp(view.orElseThrow().self());
+                server.start(asStandby, view.orElseThrow().self());
+            }
             case Step.Configure(var wiring) -> server.configure(wiring, view.orElseThrow().self());
             case Step.StopServer(var force) -> server.stop(force);
             case Step.StopReceiver() -> server.stopReceiver();
             case Step.ResumeReplay() -> server.resumeReplay();
+            case Step.ReserveTimelines(int last) -> directory.reserveTimelines(last);
             case Step.Promote() -> server.promote();
             case Step.Checkpoint(int times) -> server.checkpoint(times);
             case Step.EnsureRole() -> server.ensureRole();
@@ -294,7 +303,7 @@ final class CallLoop {
             case Step.AdvanceSlot(var name, long position) -> server.advanceSlot(name, position);
             case Step.DropSlot(var name) -> server.dropSlot(name);
             case Step.RememberSlots(var names) -> directory.rememberSlots(names);
-            case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record));
+            case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record, facts.data()));
             case Step.StartClone start -> jobs.clone(start);
             case Step.StartRewind(var record) -> {
                 var archiveConfig = server.archiveConfig();

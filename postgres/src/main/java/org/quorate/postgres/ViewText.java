@@ -33,7 +33,8 @@ final class ViewText {
                 case "member" -> online.add(words[1]);
                 case "node" -> nodes.add(words[1]);
                 case "cluster" -> stored.put(words[1], line.split(" ", 3)[2]);
-                case "status" -> Stream.of(Attribute.values()).filter(one -> one.nameFor(resource).equals(words[2]))
+                case "status", "stored" -> Stream.of(Attribute.values())
+                        .filter(one -> one.nameFor(resource).equals(words[2]))
                         .forEach(attribute -> values.add(new ClusterView.Value(words[1], attribute, words[3])));
                 default -> throw new IOException("rgmanager has answered with an unknown line: " + line);
             }

@@ -70,6 +70,8 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
          * In the place of the settings of {@link Subject#ATTENTION}: a restart would not apply the instance's files.
          */
         public static final String FILES = "files";
+        /** In the same place: the instance has seen copies whose data contradict each other. */
+        public static final String IMPOSSIBLE = "impossible";
 
         private static final Pattern WORD = Pattern.compile("(restart|differs|attention)(?:=([\\w.,-]+))?");
 

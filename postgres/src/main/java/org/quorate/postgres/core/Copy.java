@@ -10,9 +10,10 @@ import org.quorate.postgres.core.fact.PrimaryRecord;
 /**
  * The data directory, as the record judges it.
  *
- * @param why for {@link Kind#FOREIGN}; to be read behind the directory's name
+ * @param why  for {@link Kind#FOREIGN}; to be read behind the directory's name
+ * @param flaw only for {@link Kind#OURS}
  */
-record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self) {
+record Copy(Kind kind, String why, Optional<Flaw> flaw, Data data, PrimaryRecord record, String self) {
     /** Only the first three are ever overwritten without a request. */
     enum Kind {
         EMPTY,
@@ -37,7 +38,8 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
         } else {
             kind = !why.isEmpty() ? Kind.FOREIGN : data.mark().isPresent() ? Kind.OURS : Kind.UNMARKED;
         }
-        return new Copy(kind, why, data, round.record(), round.self());
+        return new Copy(kind, why, kind == Kind.OURS ? Flaw.of(round) : Optional.empty(), data, round.record(),
+                round.self());
     }
 
     private static String whyForeign(Data data, PrimaryRecord record, String self) {
@@ -50,12 +52,18 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
         boolean unrecorded = data.mark().filter(mark -> mark.phase() == Mark.Phase.MANUAL
                 || mark.phase() == Mark.Phase.ADOPTED
                         && (mark.generation() != record.generation() || !record.primary().equals(self))).isPresent();
-        if (unrecorded || !data.has(Data.Flag.STANDBY_SIGNAL)
+        if (unrecorded || ranByHandAfterPromotion(data) || !data.has(Data.Flag.STANDBY_SIGNAL)
                 && data.mark().map(Mark::needsStandbySignal).orElse(true)) {
             return "was writable outside the cluster";
         }
         return data.mark().filter(mark -> mark.generation() > record.generation()).isPresent()
                 ? "is newer than the cluster's record" : "";
+    }
+
+    /** The marks of a promotion excuse a missing {@code standby.signal}, but not for a server that others started. */
+    static boolean ranByHandAfterPromotion(Data data) {
+        return data.has(Data.Flag.STARTED_BY_HAND) && !data.has(Data.Flag.STANDBY_SIGNAL) && data.mark()
+                .filter(mark -> mark.phase() == Mark.Phase.FORKED || mark.phase() == Mark.Phase.PROMOTING).isPresent();
     }
 
     Mark mark() {
@@ -73,7 +81,7 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
 
     /** Whether the record vouches for this copy. One that was restored from a backup is not the one that it means. */
     boolean isListed() {
-        return kind == Kind.OURS && isMeantByRecord() && !hasLeftTimeline();
+        return kind == Kind.OURS && flaw.isEmpty() && isMeantByRecord() && !hasLeftTimeline();
     }
 
     /** Whether it has WAL of a promotion that the cluster did not make. */
@@ -91,7 +99,7 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
             case CARRIED -> mark().detail() >= record.generation() - 1;
             case FORKED -> mark().generation() == record.generation() || !isForked();
             case MANUAL -> Math.max(mark().generation(), mark().detail()) >= record.generation();
-            case RESTORED -> false;
+            case RESTORED, DIVERGED -> false;
         };
     }
 
@@ -103,8 +111,12 @@ record Copy(Kind kind, String why, Data data, PrimaryRecord record, String self)
 
     /** Whether it is the last primary, and has stopped cleanly. It can then go on without a recovery. */
     boolean isResumable() {
-        return isListed() && !isForked() && record.primary().equals(self)
-                && data.control().state() == Control.State.SHUT_DOWN;
+        return isListed() && !isForked() && record.primary().equals(self) && hasStoppedCleanly(data);
+    }
+
+    /** A primary would overwrite the WAL that an older data directory finds behind its last checkpoint. */
+    static boolean hasStoppedCleanly(Data data) {
+        return data.control().state() == Control.State.SHUT_DOWN && data.onDisk().walEnd() <= data.control().reached();
     }
 
     /** Whether the cluster has begun to promote it, and has not finished. */

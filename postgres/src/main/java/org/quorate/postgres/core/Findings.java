@@ -12,7 +12,6 @@ import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Upkeep;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** An instance's findings for {@code quorate check}: pending restarts, settings that differ, and other trouble. */
 final class Findings {
@@ -53,12 +52,8 @@ final class Findings {
 
     /** Publishes the findings, with the troubles as the note. The settings are compared with those of these nodes. */
     void publish(Round round, List<Trouble> troubles, List<String> others) {
-        var words = new ArrayList<>(Stream.of(Trouble.Grade.values()).filter(grade -> Trouble.reaches(troubles, grade))
-                .map(Trouble.Grade::word).toList());
+        var words = new ArrayList<>(Trouble.words(troubles, !round.facts.trials().fileFault().isEmpty()));
         if (!troubles.isEmpty()) {
-            if (!round.facts.trials().fileFault().isEmpty()) {
-                words.set(0, words.getFirst() + "=" + ServiceFacts.Finding.FILES);
-            }
             round.note(troubles.stream().map(Trouble::text).collect(Collectors.joining("; ")));
         }
         round.put(Attribute.TRIALS, round.facts.trials().logins().text());
@@ -88,7 +83,13 @@ final class Findings {
 
     /** For an instance without a server. */
     static Round withdraw(Round round) {
-        return round.put(Attribute.FINDINGS, "").put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "")
+        return withdraw(round, List.of());
+    }
+
+    /** The same for one with these troubles. */
+    static Round withdraw(Round round, List<Trouble> troubles) {
+        return round.put(Attribute.FINDINGS, String.join(" ", Trouble.words(troubles, false)))
+                .put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "")
                 .put(Attribute.TRIALS, "").put(Attribute.PORT, "");
     }
 

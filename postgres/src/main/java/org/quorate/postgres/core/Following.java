@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
@@ -49,6 +51,14 @@ final class Following {
     Round next(Round round, Copy copy) {
         if (copy.isNamed() && !copy.isListed()) {
             return Repairs.awaitRelease(round);
+        }
+        if (round.facts.source().filter(Source::contradicts).isPresent()) {
+            return round.then(new Step.WriteMark(Mark.of(round.record().generation(), Mark.Phase.DIVERGED)));
+        }
+        if (round.facts.source().isEmpty() && round.data().timeline() == round.record().timeline()
+                && round.server().wiring().upstream().isEmpty()) {
+            // PostgreSQL takes two copies on one timeline for the same history, and would stream over the difference.
+            return round.then(new Step.AskSource(round.record()));
         }
         var upstream = Slots.upstream(round);
         boolean streams = round.server().helpers().receiver() == Server.Receiver.STREAMING && round.server().wiring()

@@ -27,6 +27,7 @@ public final class Instance {
     private final Shutdown shutdown = new Shutdown();
     private final Members members = new Members();
     private final CommitWatch commits = new CommitWatch();
+    private final Watermarks watermarks = new Watermarks();
     private final Primary primary;
     private final Replica replica;
     /** The current call; the two fields below change with it. */
@@ -67,6 +68,7 @@ public final class Instance {
     public List<Step> next(Facts facts, Moment now) {
         var round = new Round(options, call, facts, now);
         shutdown.observe(facts.server());
+        watermarks.observe(round);
         if (facts.view().filter(ClusterView::quorate).isPresent()) {
             Archiving.report(round);
         }
@@ -76,7 +78,7 @@ public final class Instance {
             case DEMOTE -> demote(round);
             case STOP -> facts.server().is(Phase.ABSENT) ? round.succeed() : shutdown.complete(round);
         };
-        var steps = decided.steps();
+        var steps = watermarks.addTo(decided);
         assert !steps.isEmpty() : facts;
         steps.stream().filter(step -> step instanceof Step.StartServer || step instanceof Step.Checkpoint)
                 .forEach(taken::add);
@@ -88,7 +90,8 @@ public final class Instance {
         interrupted();
         var server = facts.server();
         var result = switch (call.action()) {
-            case PROMOTE, STOP -> Step.Result.FAILURE;
+            case PROMOTE -> Step.Result.FAILURE;
+            case STOP -> server.is(Phase.ABSENT) ? Step.Result.SUCCESS : Step.Result.FAILURE;
             // No check follows the demotion in a switchover, so a server that still runs must fail it.
             case DEMOTE -> isDemoted(facts) ? Step.Result.SUCCESS : Step.Result.FAILURE;
             case START, STATUS, PRE_PROMOTE, CHANGED -> {

@@ -10,6 +10,7 @@ import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Watermark;
 import org.quorate.postgres.core.step.Step;
 
 /**
@@ -39,7 +40,7 @@ final class ManualPrimary {
         boolean wasStandby = data.control().state() == Control.State.ARCHIVE_RECOVERY
                 || data.control().state() == Control.State.SHUT_DOWN_IN_RECOVERY;
         return round.server().is(Phase.PRIMARY) && !round.server().ours() && !shutdown.isUnderWay()
-                || !wasStandby && (copy.hasLeftTimeline()
+                || !wasStandby && (copy.hasLeftTimeline() || Copy.ranByHandAfterPromotion(data)
                         || copy.mark().needsStandbySignal() && !data.has(Data.Flag.STANDBY_SIGNAL));
     }
 
@@ -104,7 +105,7 @@ final class ManualPrimary {
         if (!round.isRecordsPrimary() && round.data().leftAt() == 0) {
             return Optional.of("its WAL cannot be compared with that of " + round.record().primary() + CHOICE);
         }
-        var conflict = elsewhere(round.view()).or(() -> others(round).stream()
+        var conflict = elsewhere(round.view()).or(() -> lacksOwnWal(round)).or(() -> others(round).stream()
                 .filter(node -> hasReported(round, node) && !covers(round, round.view().state(node))).findFirst()
                 .map(node -> "lacks WAL that " + node + " has"));
         if (conflict.isPresent()) {
@@ -113,6 +114,14 @@ final class ManualPrimary {
         boolean proven = Survey.suffices(round.record(), node -> node.equals(round.self()) || hasReported(round, node)
                 || hopeful && round.view().state(node).hasCopy());
         return proven ? Optional.empty() : Optional.of(Survey.waitingFor(round.record(), List.of()));
+    }
+
+    /** The last primary needs no other node's word, so an old copy of it must be told by its watermark. */
+    private static Optional<String> lacksOwnWal(Round round) {
+        return Watermark.of(round.view()).filter(had -> round.isRecordsPrimary()
+                        && had.timeline() == round.record().timeline()
+                        && !covers(round, NodeState.at(had.generation(), had.position())))
+                .map(had -> "is an old copy, which lacks WAL before " + Flaw.lsn(had.position()));
     }
 
     /** Whether a running instance has yet to say where its WAL ends. */

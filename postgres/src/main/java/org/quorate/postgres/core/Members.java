@@ -25,6 +25,8 @@ final class Members {
 
     /** Since when each standby has not been connected. */
     private final SortedMap<String, Moment> missingSince = new TreeMap<>();
+    /** The replicas that were seen ahead of the server. Each stays here until its instance gives up its copy. */
+    private final SortedMap<String, Long> ahead = new TreeMap<>();
     /** Whether commits are known to wait. They begin to only when the checkpointer has read the setting. */
     private boolean commitsWait;
     /** Whether checkpoints were asked for to find that out, since the standbys were last empty. */
@@ -41,6 +43,7 @@ final class Members {
     /** The server has had standbys since its start, so its commits wait. */
     void promoted() {
         missingSince.clear();
+        ahead.clear();
         forgetCoverage();
         commitsWait = true;
         recordInDoubt = false;
@@ -69,6 +72,7 @@ final class Members {
     boolean tend(Round round) {
         var record = round.record();
         var current = standbys(round);
+        noteAhead(round);
         var wanted = wanted(round, current);
         var target = round.options.standbysFor(wanted);
         var wiring = Wiring.sending(target, round.call.isCheck() ? Slots.awaited(round, wanted)
@@ -97,10 +101,29 @@ final class Members {
         return admit(round, wanted);
     }
 
+    /** Such a replica looks like any other once the server has written more, but it still has another history. */
+    private void noteAhead(Round round) {
+        ahead.keySet().removeIf(node -> !round.view().state(node).hasCopy());
+        round.server().session().ifPresent(session -> session.senders().stream().filter(Session.Sender::ahead)
+                .forEach(sender -> ahead.putIfAbsent(sender.node(), sender.flushed())));
+    }
+
+    /** Those of the {@link #connected} nodes that have not been ahead of the server. */
+    List<String> following(Round round) {
+        return connected(round).stream().filter(node -> !ahead.containsKey(node)).toList();
+    }
+
+    Stream<Trouble> troubles() {
+        return ahead.entrySet().stream().map(replica -> Trouble.impossible(replica.getKey() + " has WAL up to "
+                + Flaw.lsn(replica.getValue()) + " that this primary never wrote, so this node's data was rolled back;"
+                + " save what you need from that replica, and then 'quorate postgres clone' replaces it"));
+    }
+
     private List<String> wanted(Round round, Standbys current) {
-        var connected = connected(round).stream().filter(node -> !round.options.neverSynchronous().contains(node))
+        var connected = following(round).stream().filter(node -> !round.options.neverSynchronous().contains(node))
                 .toList();
-        var known = current.nodes().isEmpty() ? round.record().members() : current.nodes();
+        var known = (current.nodes().isEmpty() ? round.record().members() : current.nodes()).stream()
+                .filter(node -> !ahead.containsKey(node)).toList();
         var missing = known.stream().filter(node -> !connected.contains(node)).toList();
         missingSince.keySet().retainAll(missing);
         missing.forEach(node -> missingSince.putIfAbsent(node, round.now));
@@ -116,7 +139,9 @@ final class Members {
     /** The record is stored even if it looks unchanged, since an earlier write may have reached only this node. */
     private void change(Round round, Standbys current, List<String> wanted, Wiring wiring) {
         var members = round.record().members();
+        // The commits that such a replica has confirmed may be on no member.
         boolean widens = !wanted.isEmpty() && !members.isEmpty() && current.isWithin(members)
+                && members.stream().noneMatch(ahead::containsKey)
                 && round.server().wiring().standbys().isWithin(members);
         changedIn = Optional.of(round.call);
         forgetCoverage();

@@ -75,18 +75,19 @@ final class Primary {
     }
 
     private void report(Round round) {
-        var connected = Members.connected(round);
+        var connected = members.following(round);
         boolean exempt = round.options.synchronous() != Options.Synchronous.OFF
                 && round.upkeep().filter(upkeep -> !upkeep.commitsWait()).isPresent();
         var texts = new ArrayList<String>();
         commits.trouble().or(() -> findings.trouble(round)).ifPresent(texts::add);
+        Flaw.ofParts(round.facts.inventory()).map(Flaw::text).ifPresent(texts::add);
         if (exempt) {
             texts.add("commits do not wait for replicas, because synchronous_commit is off or local");
         }
         round.upkeep().ifPresent(upkeep -> round.facts.wal()
                 .ifPresent(wal -> archiving.troubles(round, upkeep.archiver(), wal).forEach(texts::add)));
-        var troubles = Stream.concat(texts.stream().map(Trouble::plain), Trouble.ofTrials(round, true).stream())
-                .toList();
+        var troubles = Stream.concat(members.troubles(),
+                Stream.concat(texts.stream().map(Trouble::plain), Trouble.ofTrials(round, true).stream())).toList();
         findings.publish(round.put(Attribute.LAG, ""), troubles, connected);
         if (troubles.isEmpty()) {
             round.note(summary(round, connected));

@@ -28,6 +28,8 @@ final class Promotion {
     private static final Duration REPORT_WAIT = Duration.ofSeconds(10);
     /** How long the last primary, which needs no position of its own, waits for it to find level members. */
     private static final Duration LEVEL_WAIT = Duration.ofSeconds(2);
+    /** How long it waits for the running members' positions, which would show that its own copy is an old one. */
+    private static final Duration WITNESS_WAIT = Duration.ofSeconds(5);
     /** How long a replay may stand still while it waits for WAL. */
     private static final Duration STANDSTILL = Duration.ofSeconds(20);
     /** How long it may stand still otherwise. After a crash, the server first syncs all its files. */
@@ -47,6 +49,8 @@ final class Promotion {
     private boolean stored;
     /** Whether a copy that was promoted by hand has been stored as the record's primary. */
     private boolean recorded;
+    /** Whether an adopted copy may replay WAL from the archive. That would undo the rollback to a snapshot. */
+    private boolean mayRestore = true;
 
     Promotion(Shutdown shutdown, Members members) {
         this.shutdown = shutdown;
@@ -127,28 +131,32 @@ final class Promotion {
         }
         int generation = Math.max(round.record().generation(), data.mark().map(Mark::generation).orElse(0)) + 1;
         var mark = new Step.WriteMark(Mark.of(generation, Mark.Phase.ADOPTED));
-        // Going on with a timeline that the cluster has left would hide the new WAL from a restore.
-        boolean direct = round.server().is(Phase.ABSENT) && data.control().state() == Control.State.SHUT_DOWN
-                && (!data.control().system().equals(round.record().system())
-                        || data.timeline() >= round.record().timeline());
+        // On a timeline that the cluster has used, new WAL would get the names of files that the archive has already.
+        boolean usedBefore = data.control().system().equals(round.record().system())
+                && data.timeline() <= round.record().timeline();
+        boolean direct = round.server().is(Phase.ABSENT) && Copy.hasStoppedCleanly(data) && !usedBefore;
         if (round.server().is(Phase.ABSENT) && !direct) {
+            mayRestore = data.has(Data.Flag.BACKUP) || data.onDisk().walEnd() < data.control().reached();
             return round.then(mark).then(new Step.StartServer(true));
         }
         if (!direct && !canBePromoted(round)) {
-            return round.configure(Wiring.detached(Wiring.Archive.WAL)).await();
+            return round.configure(Wiring.detached(mayRestore ? Wiring.Archive.WAL : Wiring.Archive.OFF)).await();
         }
         if (data.isForced()) {
             round.warn("promoting because of " + round.options.data() + "/quorate.promote; commits that this node"
                     + " lacks are lost");
         }
         next = Optional.of(successor(round, generation, generation, List.of()));
+        if (usedBefore) {
+            round.then(new Step.ReserveTimelines(round.record().timeline()));
+        }
         return direct ? round.then(mark).then(new Step.StartServer(false)) : promote(round.then(mark));
     }
 
     private Round takeOver(Round round) {
         var copy = Copy.of(round);
         if (!copy.isListed()) {
-            return refuse(round, "this node may lack acknowledged commits");
+            return refuse(round, copy.flaw().map(Flaw::text).orElse("this node may lack acknowledged commits"));
         }
         if (round.facts.job().state() != Job.State.NONE) {
             // The primary may have made this node a member just as the clone began.
@@ -162,7 +170,8 @@ final class Promotion {
             return refuse(round, "never_primary or never_synchronous names this node");
         }
         if (round.server().is(Phase.ABSENT)) {
-            return copy.isResumable() ? resume(round, copy) : round.then(new Step.StartServer(true));
+            return !copy.isResumable() ? round.then(new Step.StartServer(true))
+                    : awaitsWitnesses(round) ? round.then(new Step.Await(true)) : resume(round, copy);
         }
         var record = round.record();
         if (round.view().hasPrimary()) {
@@ -181,7 +190,12 @@ final class Promotion {
             return round.hasLasted(round.call.began(), SURVEY_WAIT)
                     ? refuse(round, "another node does not say where its WAL ends") : round.then(new Step.Await(true));
         }
-        return gather(round, copy, survey);
+        return awaitsWitnesses(round) ? round.then(new Step.Await(true)) : gather(round, copy, survey);
+    }
+
+    private static boolean awaitsWitnesses(Round round) {
+        return round.isRecordsPrimary() && !round.hasLasted(round.call.began(), WITNESS_WAIT) && round.record()
+                .members().stream().anyMatch(node -> round.view().state(node).equals(NodeState.REPLICA));
     }
 
     /** A start as a standby counts as a recovery, which empties unlogged tables and cannot lower some settings. */

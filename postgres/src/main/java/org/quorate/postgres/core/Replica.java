@@ -16,6 +16,7 @@ final class Replica {
     private final Shutdown shutdown;
     private final Repairs repairs;
     private final Following following;
+    private final Quarantine quarantine;
     /** Whether another node's promotion has been announced since this one last had a server. */
     private boolean yielded;
 
@@ -23,6 +24,7 @@ final class Replica {
         this.shutdown = shutdown;
         repairs = new Repairs(shutdown);
         following = new Following(shutdown, repairs, findings);
+        quarantine = new Quarantine(shutdown, repairs);
     }
 
     Round next(Round round) {
@@ -36,6 +38,10 @@ final class Replica {
             return FirstStart.tend(round);
         }
         var copy = Copy.of(round);
+        return copy.flaw().flatMap(flaw -> quarantine.tend(round, copy, flaw)).orElseGet(() -> tendCopy(round, copy));
+    }
+
+    private Round tendCopy(Round round, Copy copy) {
         if (copy.kind() == Copy.Kind.OURS && copy.hasLeftTimeline() && !round.data().has(Data.Flag.CLONE_REQUEST)) {
             return Findings.withdraw(round.standBy(NodeState.followed(round.record().generation(),
                     round.data().leftAt()), "has followed a server that was promoted by hand; "
@@ -124,6 +130,7 @@ final class Replica {
         }
         if (server.is(Phase.ABSENT)) {
             following.reset();
+            Watermarks.forgetReplaced(round, copy);
             // The end of a primary that has stopped cleanly stays where it is.
             return (copy.isResumable() ? round : round.publish(stateWithoutPosition(copy)))
                     .then(new Step.StartServer(true));

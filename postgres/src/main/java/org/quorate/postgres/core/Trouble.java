@@ -8,11 +8,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.LoginReport;
+import org.quorate.wire.internal.ServiceFacts;
 
-/** Something that is wrong with a running instance. */
-record Trouble(Grade grade, String text) {
+/**
+ * Something that is wrong with a running instance.
+ *
+ * @param impossible whether no failure explains it, so that commits may be lost already. That is critical
+ */
+record Trouble(Grade grade, String text, boolean impossible) {
     /** A replica that catches up keeps its disk busy, so this is longer than for the primary. */
     private static final Duration SLOWEST_WRITE = Duration.ofSeconds(10);
+
+    Trouble(Grade grade, String text) {
+        this(grade, text, false);
+    }
 
     /** How much it matters. Each grade includes those before it, and is a word in the instance's findings. */
     enum Grade {
@@ -60,6 +69,23 @@ record Trouble(Grade grade, String text) {
 
     static Trouble plain(String text) {
         return new Trouble(Grade.ATTENTION, text);
+    }
+
+    static Trouble impossible(String text) {
+        return new Trouble(Grade.ATTENTION, text, true);
+    }
+
+    /** Their words in the instance's findings. */
+    static List<String> words(List<Trouble> all, boolean ofFiles) {
+        var details = new ArrayList<String>();
+        if (all.stream().anyMatch(Trouble::impossible)) {
+            details.add(ServiceFacts.Finding.IMPOSSIBLE);
+        }
+        if (ofFiles) {
+            details.add(ServiceFacts.Finding.FILES);
+        }
+        return Stream.of(Grade.values()).filter(grade -> reaches(all, grade)).map(grade -> grade.word()
+                + (grade == Grade.ATTENTION && !details.isEmpty() ? "=" + String.join(",", details) : "")).toList();
     }
 
     static boolean reaches(List<Trouble> all, Grade grade) {

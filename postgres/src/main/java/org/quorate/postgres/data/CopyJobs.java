@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.quorate.postgres.core.archive.WalFiles;
+import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -35,6 +36,12 @@ public final class CopyJobs {
                 name where name ~ '^[0-9A-F]{24}$'), bytes_per_wal_segment
             from pg_control_system(), pg_control_checkpoint(), pg_control_init();
             select pg_tablespace_location(oid) from pg_tablespace where pg_tablespace_location(oid) like '/%'""";
+    /** A file that the primary has removed since shows nothing, and neither does a primary on another timeline. */
+    private static final String COMPARISON = """
+            select left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) = left('%1$s', 8)
+                and (pg_current_wal_flush_lsn() - '0/0' <= %2$s
+                    or encode(pg_read_binary_file('pg_wal/%1$s', %3$s, length('%4$s') / 2, true), 'hex') <> '%4$s');
+            """;
     private static final String RESERVATION = """
             select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = '%1$s';
             select pg_create_physical_replication_slot('%1$s', true)""";
@@ -43,6 +50,7 @@ public final class CopyJobs {
 
     private final Resource resource;
     private final Programs programs;
+    private final DataDirectory directory;
     private final Staging staging;
     private final Path note;
     /** Has the node's {@link OwnFiles} during a job. */
@@ -58,9 +66,10 @@ public final class CopyJobs {
     }
 
     /** Takes up the process of an earlier supervisor, if there is one. */
-    public CopyJobs(Resource resource, Programs programs) {
+    public CopyJobs(Resource resource, Programs programs, DataDirectory directory) {
         this.resource = resource;
         this.programs = programs;
+        this.directory = directory;
         staging = new Staging(resource);
         note = resource.work().resolve("job");
         saved = resource.work().resolve("saved");
@@ -92,23 +101,32 @@ public final class CopyJobs {
                 .filter(process -> process.worksIn(resource.work()));
     }
 
-    /** Asks the record's primary, by libpq, so that the options of the connection mean what they do for a replica. */
-    public Source ask(PrimaryRecord record) {
+    /**
+     * Asks the record's primary, by libpq, so that the options of the connection mean what they do for a replica.
+     *
+     * @param data the last observation of the directory
+     */
+    public Source ask(PrimaryRecord record, Data data) {
         List<String> lines;
         try {
-            lines = programs.output(programs.of(record.version(), "psql"), "-XqAtw", "-c", QUESTION,
+            var sample = data.control().system().equals(record.system()) ? directory.sample(record.timeline())
+                    : Optional.<WalPages.Sample>empty();
+            String comparison = sample.map(one -> COMPARISON.formatted(one.segment(), one.position(), one.offset(),
+                    one.bytes())).orElse("select false;");
+            lines = programs.output(programs.of(record.version(), "psql"), "-XqAtw", "-c", comparison + QUESTION,
                     address(record) + " connect_timeout=3").lines().toList();
         } catch (IOException failure) {
             return new Source("cannot copy from " + record.primary() + ": " + failure.getMessage(), 0);
         }
-        var fields = lines.getFirst().split("\\|");
-        tablespaces = lines.stream().skip(1).map(Path::of).toList();
+        var fields = lines.get(1).split("\\|");
+        tablespaces = lines.stream().skip(2).map(Path::of).toList();
         if (!fields[0].equals(record.system())) {
             return new Source("the server on " + record.primary() + " has another database", 0);
         }
         return new Source(Integer.parseInt(fields[1]) < record.timeline()
                 ? "waiting for the first checkpoint of " + record.primary() : "",
-                WalFiles.segmentStart("00000000" + fields[2], Long.parseLong(fields[3])));
+                WalFiles.segmentStart("00000000" + fields[2], Long.parseLong(fields[3])),
+                lines.getFirst().equals("t"));
     }
 
     private String address(PrimaryRecord record) {
@@ -188,6 +206,7 @@ public final class CopyJobs {
         } else {
             OwnFiles.copy(saved, resource.data());
             DataDirectory.remove(resource.data(), DataDirectory.REQUESTS);
+            DataDirectory.remove(resource.data(), List.of(Parts.FILE));
             DataDirectory.write(resource.data(), mark);
         }
         Files.delete(note);

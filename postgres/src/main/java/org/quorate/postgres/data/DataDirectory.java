@@ -3,6 +3,7 @@ package org.quorate.postgres.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,11 @@ import java.util.stream.Stream;
 import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Facts;
 import org.quorate.postgres.core.fact.Inventory;
+import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
 import org.quorate.postgres.host.Resource;
@@ -34,6 +38,7 @@ public final class DataDirectory {
     static final List<String> REQUESTS = List.of(PROMOTE_REQUEST, CLONE_REQUEST);
 
     private static final String SLOTS = "quorate.slots";
+    private static final String RESERVED = "# The cluster has used this timeline for another history.\n";
     private static final Map<String, Data.Flag> FLAGS = Map.of(STANDBY_SIGNAL, Data.Flag.STANDBY_SIGNAL,
             "backup_label", Data.Flag.BACKUP, "recovery.signal", Data.Flag.RECOVERY_SIGNAL,
             PROMOTE_REQUEST, Data.Flag.PROMOTE_REQUEST, CLONE_REQUEST, Data.Flag.CLONE_REQUEST);
@@ -41,6 +46,7 @@ public final class DataDirectory {
     private static final Pattern FORK = Pattern.compile("([0-9]{1,9})\t([0-9A-F]{1,8}/[0-9A-F]{1,8})\t.*");
 
     private final Path data;
+    private final Path work;
     private final Programs programs;
     private final Parts parts;
     /** The bytes from which the two fields below were read. Running pg_controldata each time would be slow. */
@@ -51,13 +57,9 @@ public final class DataDirectory {
     /** For this resource. */
     public DataDirectory(Resource resource, Programs programs) {
         data = resource.data();
+        work = resource.work();
         this.programs = programs;
         parts = new Parts(data);
-    }
-
-    /** The facts without a look into pg_wal. */
-    public Data observe(int timeline) throws IOException {
-        return observe(timeline, false);
     }
 
     /**
@@ -109,9 +111,16 @@ public final class DataDirectory {
     }
 
     private List<Data.Flag> flags() {
-        return Stream.concat(FLAGS.keySet().stream().filter(name -> Files.exists(data.resolve(name))).map(FLAGS::get),
-                Stream.of(Data.Flag.REWINDING)
-                        .filter(_ -> Files.exists(data.resolveSibling(data.getFileName() + ".rewinding")))).toList();
+        var flags = FLAGS.keySet().stream().filter(name -> Files.exists(data.resolve(name))).map(FLAGS::get)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (Files.exists(data.resolveSibling(data.getFileName() + ".rewinding"))) {
+            flags.add(Data.Flag.REWINDING);
+        }
+        String lastStart = TextFiles.read(data.resolve("postmaster.opts"));
+        if (!lastStart.isBlank() && !lastStart.contains("config_file=" + work.getParent())) {
+            flags.add(Data.Flag.STARTED_BY_HAND);
+        }
+        return flags;
     }
 
     private Data.Content content(List<String> names) throws IOException {
@@ -211,8 +220,50 @@ public final class DataDirectory {
         }
     }
 
-    /** Removes the administrator's requests. */
+    /**
+     * Makes the next promotion take a number beyond this timeline. PostgreSQL takes the first that has no history, and
+     * does not follow one that names no parent.
+     */
+    public void reserveTimelines(int last) throws IOException {
+        for (int number = timeline() + 1; number <= last; number++) {
+            var history = data.resolve(WAL).resolve(WalFiles.historyName(number));
+            if (!Files.exists(history)) {
+                TextFiles.write(history, RESERVED);
+            }
+        }
+    }
+
+    /** Notes that the parts of the database belong together, and to this node. A full disk must stop no server. */
+    public void stamp(String self) {
+        try {
+            parts.stamp(self, control.version(), control.timeline() + "-" + controlFile().checkpoint());
+        } catch (IOException failure) {
+            Log.write("cannot stamp the tablespaces: " + Failures.describe(failure));
+        }
+    }
+
+    /** The same after a call, unless that would cover up what has happened to the copy. */
+    public void restamp(Facts facts, String self) {
+        var disk = facts.data().onDisk();
+        if (!disk.parts().isEmpty() && facts.job().state() == Job.State.NONE
+                && (disk.owner().equals(self) || facts.server().ours() && facts.server().session().isPresent())
+                && disk.parts().stream().allMatch(part -> part.condition() == Inventory.Condition.WHOLE)) {
+            stamp(self);
+        }
+    }
+
+    /** Bytes from the end of the WAL of a database that has just been observed, if they are of this timeline. */
+    Optional<WalPages.Sample> sample(int timeline) throws IOException {
+        return timeline() == timeline ? controlFile().pages(data.resolve(WAL)).end().sample() : Optional.empty();
+    }
+
+    /** Removes the administrator's requests, and what {@link #reserveTimelines} has written for them. */
     public void removeRequests() throws IOException {
+        for (String name : TextFiles.names(data.resolve(WAL))) {
+            if (HISTORY.matcher(name).matches() && TextFiles.read(data.resolve(WAL).resolve(name)).equals(RESERVED)) {
+                Files.delete(data.resolve(WAL).resolve(name));
+            }
+        }
         remove(data, REQUESTS);
     }
 

@@ -101,6 +101,7 @@ record Parts(Path data) {
     void stamp(String node, int version, String stamp) throws IOException {
         var known = stamped();
         var tablespaces = tablespaces();
+        tablespaces.values().removeIf(location -> !Files.isDirectory(location));
         var both = new TreeMap<String, Stamped>();
         var next = new TreeMap<String, Stamped>();
         tablespaces.forEach((number, location) -> {

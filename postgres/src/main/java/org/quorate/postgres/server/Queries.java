@@ -21,7 +21,8 @@ record Queries(Sql sql, int version) {
     private static final String SENDING = """
             select pg_current_wal_flush_lsn() - '0/0', current_setting('synchronous_standby_names')""";
     private static final String SENDERS = """
-            select application_name, state = 'streaming', sync_priority > 0, flush_lsn - '0/0', replay_lsn - '0/0'
+            select application_name, state = 'streaming', sync_priority > 0, flush_lsn - '0/0', replay_lsn - '0/0',
+                flush_lsn > pg_current_wal_flush_lsn()
             from pg_stat_replication where state in ('catchup', 'streaming') and usename =\s""";
     private static final String REPLAY = """
             select pg_last_wal_receive_lsn() - '0/0', pg_last_wal_replay_lsn() - '0/0',
@@ -78,7 +79,7 @@ record Queries(Sql sql, int version) {
         var head = sql.row(SENDING, row -> Map.entry(row.getLong(1), Standbys.parse(row.getString(2))));
         return new Session(head.getKey(), head.getValue(), sql.rows(SENDERS + Sql.literal(Resource.ROLE), row ->
                 new Session.Sender(row.getString(1), row.getBoolean(2), row.getBoolean(3), row.getLong(4),
-                        row.getLong(5))), Session.Replay.NONE, upkeep);
+                        row.getLong(5), row.getBoolean(6))), Session.Replay.NONE, upkeep);
     }
 
     /** Its activity is {@code EXHAUSTED} whenever it pauses without a source; the caller must make sure of that. */

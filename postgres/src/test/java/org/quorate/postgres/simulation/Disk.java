@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
+import org.quorate.postgres.core.fact.Inventory;
 import org.quorate.postgres.core.fact.Mark;
 
 /** The data directory of a simulated node. */
@@ -22,6 +23,23 @@ final class Disk {
     int checkpointTimeline = 1;
     /** The records that it has replayed at least. */
     int reached;
+    /** The node whose supervisor has last started a server on it. */
+    String owner = "";
+    /** Whether its tablespace is not mounted. */
+    boolean lacksPart;
+
+    /** As a snapshot of its volume has it, without a backup label. */
+    Disk snapshot() {
+        var copy = new Disk();
+        copy.wal = wal.map(Wal::snapshot);
+        copy.mark = mark;
+        copy.flags.addAll(flags);
+        copy.state = state;
+        copy.checkpointTimeline = checkpointTimeline;
+        copy.reached = reached;
+        copy.owner = owner;
+        return copy;
+    }
 
     /** As a backup of the running server has it. */
     Disk backup() {
@@ -42,14 +60,18 @@ final class Disk {
         mark = Mark.parse(next.text());
     }
 
-    Data observe(int timeline) {
+    Data observe(int timeline, boolean readsWal) {
         if (wal.isEmpty() || staged.isPresent()) {
             return Data.of(staged.isPresent() ? Data.Content.CLONE : Data.Content.EMPTY, List.copyOf(flags));
         }
         var log = wal.get();
         long end = state == Control.State.SHUT_DOWN ? log.end() : log.endOf(reached);
+        var tablespace = new Inventory.Part(Inventory.Kind.TABLESPACE, "space",
+                lacksPart ? Inventory.Condition.MISSING : Inventory.Condition.WHOLE, 0, 0);
+        boolean restoring = flags.contains(Data.Flag.BACKUP) || flags.contains(Data.Flag.REWINDING);
         return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, 0, end), mark,
                 List.copyOf(flags), log.timeline(), log.forks(timeline),
-                log.forks(log.timeline()).getOrDefault(timeline, 0L), List.of());
+                log.forks(log.timeline()).getOrDefault(timeline, 0L), List.of(),
+                new Inventory.OnDisk(List.of(tablespace), readsWal && !restoring ? log.endOfFiles() : 0, owner));
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
@@ -143,7 +144,8 @@ final class Machine {
     }
 
     private Facts observe() {
-        var data = disk.observe(view.orElseThrow().record().timeline());
+        var data = disk.observe(view.orElseThrow().record().timeline(),
+                server.isEmpty() || !view.get().hasPrimary() && view.get().record().primary().equals(name));
         return new Facts(view, data, server.map(running -> new Server(running.phase,
                 ours && !running.startedByHand, running.frozen, 5432,
                 knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
@@ -201,6 +203,7 @@ final class Machine {
             }
             case Step.StopReceiver() -> server.ifPresent(ModelServer::stopReceiver);
             case Step.ResumeReplay() -> server.ifPresent(running -> running.paused = false);
+            case Step.ReserveTimelines(int last) -> disk.wal.orElseThrow().histories.putIfAbsent(last, new TreeMap<>());
             case Step.Promote() -> {
                 if (isIn(Phase.PRIMARY) && facts.server().is(Phase.STANDBY, Phase.RECOVERING)) {
                     // An earlier supervisor's promotion has ended since the observation, so pg_ctl fails.
@@ -215,7 +218,8 @@ final class Machine {
             });
             case Step.AskSource(var record) -> source = Optional.of(primary(record).map(primary -> new Source(
                     primary.checkpointTimeline < record.timeline() ? "no checkpoint" : "",
-                    primary.wal.orElseThrow().oldest)).orElse(new Source("no connection", 0)));
+                    primary.wal.orElseThrow().oldest, contradicts(primary.wal.get(), record.timeline())))
+                    .orElse(new Source("no connection", 0)));
             case Step.StartClone start -> {
                 requireNoMarkOfPromotion();
                 begin(Job.Kind.CLONE, start.record());
@@ -237,6 +241,11 @@ final class Machine {
         return true;
     }
 
+    private boolean contradicts(Wal theirs, int timeline) {
+        return disk.wal.filter(own -> own.timeline() == timeline && theirs.timeline() == timeline
+                && !own.agreesWith(theirs, own.end())).isPresent();
+    }
+
     /** Such a mark excuses a missing standby.signal, so it would hide a promotion by hand. */
     private void requireNoMarkOfPromotion() {
         World.require(disk.mark.map(Mark::phase)
@@ -247,6 +256,8 @@ final class Machine {
     private void start(boolean asStandby) {
         World.require(server.isEmpty() && job.state() == Job.State.NONE && !disk.flags.contains(Data.Flag.REWINDING),
                 name + " starts a server on a directory that is in use or broken");
+        World.require(!disk.lacksPart, name + " starts a server without its tablespace");
+        disk.owner = name;
         if (asStandby) {
             disk.flags.add(Data.Flag.STANDBY_SIGNAL);
         } else {

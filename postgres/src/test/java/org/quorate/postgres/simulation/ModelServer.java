@@ -67,6 +67,7 @@ final class ModelServer {
         this.asStandby = asStandby;
         wal = machine.disk.wal.orElseThrow();
         wal.histories.tailMap(wal.timeline() + 1).clear();
+        wal.keepTorn();
         wal.partial = 0;
         replayed = machine.disk.state == Control.State.SHUT_DOWN ? wal.entries.size()
                 : Math.max(machine.disk.reached, wal.entries.size() - 20);
@@ -176,6 +177,7 @@ final class ModelServer {
             wal.entries.add(theirs.entries.get(wal.entries.size()));
             wal.partial = 0;
         } else {
+            wal.keepTorn();
             wal.partial = theirs.partial;
             from.caughtUp = true;
         }

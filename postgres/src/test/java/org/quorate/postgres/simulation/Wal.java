@@ -14,6 +14,8 @@ final class Wal {
     long partial;
     /** The position before which it has been removed. */
     long oldest;
+    /** The end of half a record that a standby has dropped, but which is still in the files of that timeline. */
+    private Entry torn = new Entry(0, 0, 0);
 
     /** A whole record. No two have the same id. */
     record Entry(long id, int timeline, long end) {}
@@ -23,6 +25,24 @@ final class Wal {
         copy.entries.addAll(entries);
         copy.histories.putAll(histories);
         return copy;
+    }
+
+    /** With all that is in its files. */
+    Wal snapshot() {
+        var copy = copy();
+        copy.partial = partial;
+        copy.oldest = oldest;
+        copy.torn = torn;
+        return copy;
+    }
+
+    /** To be called before {@link #partial} shrinks. */
+    void keepTorn() {
+        torn = new Entry(0, timeline(), endOfFiles());
+    }
+
+    long endOfFiles() {
+        return Math.max(end() + partial, torn.timeline() == timeline() ? torn.end() : 0);
     }
 
     long end() {

@@ -33,6 +33,7 @@ final class World {
 
     private final ModelManager manager = new ModelManager(this);
     final Administrator administrator = new Administrator(this, manager);
+    private final SnapshotDba dba = new SnapshotDba(this, manager);
     private final Deque<String> trace = new ArrayDeque<>();
     private final List<Wal.Entry> acknowledged = new ArrayList<>();
     /** The members whose data an administrator has replaced behind the record's back. */
@@ -68,6 +69,7 @@ final class World {
             stormy = true;
             double faults = 0.002 + random.nextDouble() * 0.03;
             for (int tick = 0; tick < STORM_TICKS; tick++) {
+                machines.stream().filter(_ -> chance(0.001)).forEach(dba::take);
                 if (strikes(faults)) {
                     strike(machines.get(random.nextInt(machines.size())));
                 } else if (strikes(0.003) && manager.isSettled() && replaced.isEmpty()) {
@@ -77,6 +79,7 @@ final class World {
                 tick();
             }
             calm();
+            dba.work();
             return new Totals(acknowledged.size(), promotions);
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(String.join("\n", trace) + "\n" + options + "\n" + shared.record().text() + "\n"
@@ -84,7 +87,21 @@ final class World {
         }
     }
 
-    private void calm() {
+    /** Lets time pass, with or without faults. They leave the data directories alone. */
+    void pass(int ticks, boolean faults) {
+        stormy = faults;
+        for (int tick = 0; tick < ticks; tick++) {
+            if (strikes(0.01)) {
+                var machine = machines.get(random.nextInt(machines.size()));
+                List.<Runnable>of(() -> cutPower(machine), machine::killSupervisor, machine::abortCall,
+                        () -> manager.switchOver(machine)).get(random.nextInt(4)).run();
+            }
+            tick();
+        }
+    }
+
+    /** Ends the faults, and waits until the cluster is well. Its members must then be fit to take over. */
+    void calm() {
         stormy = false;
         for (var machine : machines) {
             machine.on = true;
@@ -100,11 +117,15 @@ final class World {
             require(tick < CALM_TICKS, "the cluster does not come back by itself");
             tick();
         }
+        var primary = manager.holder.orElseThrow().disk.wal.orElseThrow();
+        require(durable.members().stream().map(node -> machine(node).disk.wal.orElseThrow())
+                .allMatch(wal -> wal.agreesWith(primary, wal.end())), "all is well, but a member has another history");
     }
 
     private void tick() {
         now = now.plus(TICK);
         administrator.tick();
+        dba.tick();
         manager.tick();
         for (var machine : machines) {
             if (machine.on) {
@@ -141,7 +162,7 @@ final class World {
         }
     }
 
-    private void cutPower(Machine machine) {
+    void cutPower(Machine machine) {
         machine.on = false;
         administrator.lostPower(machine);
         manager.gone(machine);
@@ -195,8 +216,11 @@ final class World {
     }
 
     private void requireAllCommits(Machine machine) {
-        require(new HashSet<>(machine.disk.wal.orElseThrow().entries).containsAll(acknowledged),
-                machine.name + " is promoted, and lacks an acknowledged commit");
+        require(hasAllCommits(machine), machine.name + " is promoted, and lacks an acknowledged commit");
+    }
+
+    boolean hasAllCommits(Machine machine) {
+        return new HashSet<>(machine.disk.wal.orElseThrow().entries).containsAll(acknowledged);
     }
 
     void acknowledge(Machine machine, Wal.Entry commit) {
@@ -247,6 +271,10 @@ final class World {
         if (machine(value.node()).on) {
             shared = shared.with(value);
         }
+        if (value.attribute() == Attribute.WATERMARK) {
+            // A confirmed write stores all values.
+            durable = shared.record();
+        }
     }
 
     /** As the agent's {@code stop} does, or a reboot. */
@@ -254,6 +282,7 @@ final class World {
         boolean keepsState = machine(node).on && shared.state(node).kind() == NodeState.Kind.MANUAL;
         shared = new ClusterView("", true, shared.nodes(), shared.online(), shared.record(),
                 shared.values().stream().filter(value -> !value.node().equals(node)
+                        || value.attribute() == Attribute.WATERMARK
                         || keepsState && value.attribute() == Attribute.STATE).toList());
     }
 

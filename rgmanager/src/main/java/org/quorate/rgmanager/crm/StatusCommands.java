@@ -54,15 +54,20 @@ final class StatusCommands {
         return Answer.printing(xml);
     }
 
-    /** Not Pacemaker's: the nodes and the values of these attributes at one moment, for the price of one call. */
+    /**
+     * Not Pacemaker's: the nodes and the values of these attributes at one moment, for the price of one call.
+     * {@code stored:NAME} asks for the nodes' stored values.
+     */
     static Answer snapshot(List<String> names, Snapshot now) {
         var lines = new ArrayList<>(List.of("self " + now.self(), "quorate " + (now.quorate() ? 1 : 0)));
         now.nodes().forEach(node -> lines.add("node " + node.name()));
         now.nodes().stream().filter(Snapshot.Node::online).forEach(node -> lines.add("member " + node.name()));
         for (var one : now.attributes()) {
+            String value = one.name() + " " + one.value().replaceAll("\\p{Cntrl}", " ");
             if (names.contains(one.name()) && one.forever() == one.node().isEmpty()) {
-                lines.add((one.forever() ? "cluster" : "status " + one.node()) + " " + one.name() + " "
-                        + one.value().replaceAll("\\p{Cntrl}", " "));
+                lines.add((one.forever() ? "cluster" : "status " + one.node()) + " " + value);
+            } else if (one.forever() && !one.node().isEmpty() && names.contains("stored:" + one.name())) {
+                lines.add("stored " + one.node() + " " + value);
             }
         }
         return Answer.printing(lines);

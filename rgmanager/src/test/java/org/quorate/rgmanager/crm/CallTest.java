@@ -121,6 +121,8 @@ class CallTest {
 
         assertThat(run("crm_attribute --snapshot a").out()).containsExactlyInAnyOrder("self n1", "quorate 1", "node n1",
                 "node N2", "node n3", "member n1", "member N2", "status n1 a x y", "cluster a z");
+        assertThat(run("crm_attribute --snapshot stored:a").out()).filteredOn(line -> line.contains(" a "))
+                .containsExactly("stored n1 a stored for a node");
     }
 
     @Test

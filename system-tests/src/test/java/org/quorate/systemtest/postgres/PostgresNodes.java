@@ -294,7 +294,7 @@ final class PostgresNodes implements AutoCloseable {
             sh("rm -r " + root + "/run && rm -f " + root + "/.s.PGSQL.*");
             online = false;
             started = false;
-            values.keySet().removeIf(key -> key.node().equals(name));
+            values.keySet().removeIf(key -> key.node().equals(name) && !key.forever());
         }
 
         /** Makes it miss all WAL from now on, without the primary's agent noticing before its next check. */

@@ -26,6 +26,8 @@ public enum Attribute {
     PORT("postgres-", "-port"),
     /** How far the archiver of a primary has come. It outlasts a stop of the instance. */
     ARCHIVER("postgres-", "-archiver"),
+    /** A {@link Watermark}. Unlike the others, it is stored on the nodes' disks. */
+    WATERMARK("postgres-", "-watermark"),
     /** An order of the administrator. It outlasts a stop of the instance. */
     ORDER("postgres-", "-order");
 

@@ -47,7 +47,9 @@ public record Data(Content content, Control control, Optional<Mark> mark, List<F
         /** {@code quorate.promote}. */
         PROMOTE_REQUEST,
         /** {@code quorate.clone}. */
-        CLONE_REQUEST
+        CLONE_REQUEST,
+        /** {@code postmaster.opts} says that the last server was started without the cluster's settings. */
+        STARTED_BY_HAND
     }
 
     /** Without a database. */

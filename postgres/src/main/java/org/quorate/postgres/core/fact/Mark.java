@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * The file {@code quorate.generation}, which marks a data directory as the cluster's. Format 1, of release 0.3.0, has
- * the first two phases; format 3 adds {@link Phase#MANUAL} to those of format 2.
+ * the first two phases; format 3 adds {@link Phase#MANUAL} to those of format 2, and format 4 {@link Phase#DIVERGED}.
  *
  * @param generation the last one in which the copy followed the primary, or was it
  * @param detail     a number that some phases need; else 0
@@ -16,8 +16,8 @@ public record Mark(int generation, Phase phase, int detail) {
     /** Older than every generation, so that only a clone repairs the copy. */
     public static final Mark OUTDATED = of(0, Phase.FOLLOWING);
 
-    private static final Pattern FORM =
-            Pattern.compile("([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual)(?: ([0-9]{1,9}))?)?");
+    private static final Pattern FORM = Pattern.compile(
+            "([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual|diverged)(?: ([0-9]{1,9}))?)?");
 
     /** How far the copy can be trusted. */
     public enum Phase {
@@ -43,7 +43,9 @@ public record Mark(int generation, Phase phase, int detail) {
          * Somebody has made it writable by hand. The detail is the generation of the record that lacks its commits, or
          * 0 if its server could acknowledge none.
          */
-        MANUAL
+        MANUAL,
+        /** Its WAL differs from the primary's on the same timeline, which neither PostgreSQL nor pg_rewind can see. */
+        DIVERGED
     }
 
     /** For a phase without a detail. */
@@ -67,6 +69,7 @@ public record Mark(int generation, Phase phase, int detail) {
 
     /** Whether the data directory must have {@code standby.signal} with this mark. */
     public boolean needsStandbySignal() {
-        return phase == Phase.FOLLOWING || phase == Phase.CARRIED || phase == Phase.RESTORED;
+        return phase == Phase.FOLLOWING || phase == Phase.CARRIED || phase == Phase.RESTORED
+                || phase == Phase.DIVERGED;
     }
 }

@@ -21,8 +21,14 @@ public record Session(long flushed, Standbys standbys, List<Sender> senders, Rep
      *
      * @param caughtUp whether it has had all WAL at some moment
      * @param confirms whether its sender takes it for a standby that commits wait for
+     * @param ahead    whether it reports more WAL than the server has. It then confirms commits that it never gets
      */
-    public record Sender(String node, boolean caughtUp, boolean confirms, long flushed, long replayed) {}
+    public record Sender(String node, boolean caughtUp, boolean confirms, long flushed, long replayed, boolean ahead) {
+        /** One that is not ahead. */
+        public Sender(String node, boolean caughtUp, boolean confirms, long flushed, long replayed) {
+            this(node, caughtUp, confirms, flushed, replayed, false);
+        }
+    }
 
     /**
      * A standby's work.

@@ -59,6 +59,9 @@ public sealed interface Step {
     /** Ends a pause of the replay. */
     record ResumeReplay() implements Step {}
 
+    /** Keeps the next promotion from taking the number of this timeline or a lower one. */
+    record ReserveTimelines(int last) implements Step {}
+
     /** Tells the standby to become a primary once it has replayed its WAL. */
     record Promote() implements Step {}
 
