@@ -128,6 +128,8 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         return switch (finding.subject()) {
             case RESTART -> ProblemKind.RESTART_PENDING.ofService(service, node, settings);
             case DIFFERS -> ProblemKind.SETTINGS_DIFFER.ofService(service, node, settings);
+            case SLOT -> ProblemKind.SLOT_ONLY_ON_PRIMARY.ofService(service, settings);
+            case UNLOGGED -> ProblemKind.UNLOGGED_TABLES.ofService(service, settings);
             case ATTENTION -> ProblemKind.INSTANCE_IMPAIRED.ofService(service,
                     Stream.concat(Stream.of(node), finding.settings().stream()).toArray(String[]::new))
                     .because(instances.stream()

@@ -65,7 +65,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     }
 
     /** This problem, made a notice if it is one of these accepted warnings. */
-    HealthProblem unless(List<AcceptedWarning> accepted) {
+    public HealthProblem unless(List<AcceptedWarning> accepted) {
         return accepted.stream().filter(one -> weight() == Severity.WARNING && one.covers(kind, names)).findFirst()
                 .map(one -> new HealthProblem(kind, Severity.NOTICE.text(), subject, names, title, cause, remedy,
                         sinceMs, seenBy, advice, related, one.untilMs(), one.reason(), command)).orElse(this);

@@ -16,9 +16,15 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param fails    whether one of the orders would fail; a remark says why
  * @param postponed the changes of the draft that wait for the end of a pause
  * @param risks    the findings of probes and agents that stand against it, as sentences
+ * @param losses   those of the databases that get another primary
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks) {
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks,
+        List<SwitchoverLoss> losses) {
+    /** A node of release 0.5.0 sends no losses. */
+    public Preview {
+        losses = losses == null ? List.of() : losses;
+    }
 
     /**
      * A service that goes on by its old definition.
@@ -33,9 +39,10 @@ public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services
                     + (pausedNode.isEmpty() ? "service resume " + service : "resume " + pausedNode) + "'.";
         }
     }
+
     /** A preview in which no pause begins or ends, and no order fails. */
     public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
-        this(votes, services, remarks, unknown, List.of(), false, List.of(), List.of());
+        this(votes, services, remarks, unknown, List.of(), false, List.of(), List.of(), List.of());
     }
 
     /** The preview of a plan that could not be rehearsed. */

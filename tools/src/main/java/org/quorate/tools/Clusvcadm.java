@@ -302,7 +302,7 @@ public final class Clusvcadm {
                     step -> ask(step.action() == Plan.Action.RELOCATE ? ServiceRequest.RELOCATE
                             : ServiceRequest.RESTART, name,
                             nodes.stream().filter(one -> one.name().equals(step.node())).findFirst(), nodes),
-                    err, RollingRestart.PATIENCE).run();
+                    err, RollingRestart.PATIENCE, false).run();
         } catch (IOException gone) {
             err.println("clusvcadm: " + gone.getMessage());
             return 1;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.postgres.Holdings;
 
 /**
  * What rgmanager knows of its services beyond their records, as values that a program can judge.
@@ -63,7 +64,7 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
     /**
      * Something that an agent reports of its running instance.
      *
-     * @param settings the names of the settings that it is about
+     * @param settings the names of the settings, slots or tables that it is about
      */
     public record Finding(ServiceName service, int node, Subject subject, List<String> settings) {
         /**
@@ -85,6 +86,13 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
                     new Finding(service, node, Subject.valueOf(word.group(1).toUpperCase(Locale.ROOT)),
                             word.group(2) == null ? List.of() : List.of(word.group(2).split(","))));
         }
+
+        /** Those of a database's primary. Each slot is one, so that the acceptance of its loss covers no other. */
+        public static Stream<Finding> allOf(ServiceName service, int node, Holdings holdings) {
+            return Stream.concat(holdings.sole().stream().map(slot -> new Finding(service, node, Subject.SLOT,
+                    List.of(slot))), Stream.of(new Finding(service, node, Subject.UNLOGGED, holdings.unlogged()))
+                    .filter(tables -> !tables.settings().isEmpty()));
+        }
     }
 
     /** The subject of a {@link Finding}. */
@@ -94,7 +102,11 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         /** Settings are not those of another instance. */
         DIFFERS,
         /** The instance's note says what is wrong. */
-        ATTENTION
+        ATTENTION,
+        /** No replica copies a replication slot. */
+        SLOT,
+        /** Tables are not replicated. */
+        UNLOGGED
     }
 
     /**

@@ -58,6 +58,7 @@ final class Findings {
         }
         round.put(Attribute.TRIALS, round.facts.trials().logins().text());
         round.put(Attribute.PORT, round.facts.trials().ports().text());
+        OwnHoldings.of(round).ifPresent(holdings -> round.put(Attribute.HOLDINGS, holdings.text()));
         round.upkeep().ifPresent(upkeep -> {
             add(words, "restart", upkeep.pendingRestart().stream());
             if (!round.facts.trials().fileFault().isEmpty()) {

@@ -93,6 +93,17 @@ final class Slots {
         return text.toString();
     }
 
+    /** Whether the cluster has made a slot for itself. */
+    static boolean isOwn(Slot slot) {
+        return slot.name().startsWith(PREFIX);
+    }
+
+    /** Those of a primary's slots that its replicas are to copy. */
+    static List<Slot> offered(Round round, List<Slot> slots) {
+        String list = list(round, slots);
+        return slots.stream().filter(slot -> isCopied(slot) || list.contains(" " + slot.name() + ":")).toList();
+    }
+
     private static boolean isCopied(Slot slot) {
         return slot.kind() == Upkeep.Kind.FAILOVER || slot.kind() == Upkeep.Kind.SYNCED;
     }

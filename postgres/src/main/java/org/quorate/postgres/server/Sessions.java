@@ -31,6 +31,7 @@ final class Sessions {
 
     private final Resource resource;
     private final DataDirectory directory;
+    private final UnloggedTables unlogged;
     private Optional<Queries> queries = Optional.empty();
     private Moment notBefore = Clock.MONOTONIC.now();
     /** The last failure that was logged. */
@@ -60,6 +61,7 @@ final class Sessions {
     Sessions(Resource resource, DataDirectory directory) {
         this.resource = resource;
         this.directory = directory;
+        unlogged = new UnloggedTables(resource);
     }
 
     void forgetUpkeep() {
@@ -90,6 +92,8 @@ final class Sessions {
                 upkeep = Optional.of(queries.get().upkeep(current, files,
                         primary ? new TreeMap<>() : directory.controlFile().limits()))
                         .map(read -> ValidCopy.isIn(resource.data()) ? read.withoutMistake() : read);
+                var tables = primary ? unlogged.look(postmaster, directory.version()) : List.<String>of();
+                upkeep = upkeep.map(read -> read.withUnlogged(tables));
             }
             var session = primary ? queries.get().sending(upkeep)
                     : new Session(0, Standbys.BLOCKED, List.of(), replay(queries.get(), wake), upkeep);

@@ -1,5 +1,8 @@
 package org.quorate.postgres.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,6 +37,10 @@ final class Sql implements AutoCloseable {
 
     /** With a limit of zero, a statement may take for ever. */
     Sql(Postmaster server, String user, Duration limit) throws SQLException {
+        this(server, user, "postgres", limit);
+    }
+
+    Sql(Postmaster server, String user, String database, Duration limit) throws SQLException {
         var socket = server.socket().orElseThrow(() ->
                 new SQLException("unix_socket_directories must begin with a directory"));
         var properties = new Properties();
@@ -43,9 +50,10 @@ final class Sql implements AutoCloseable {
                 "ApplicationName", "quorate_supervisor", "assumeMinServerVersion", "15"));
         // psql looks for these names in ~/.pgpass, and the driver only for the address below.
         Stream.of(socket.getParent().toString(), "localhost")
-                .map(host -> PgPassParser.getPassword(host, Integer.toString(server.port()), "postgres", user))
+                .map(host -> PgPassParser.getPassword(host, Integer.toString(server.port()), database, user))
                 .filter(Objects::nonNull).findFirst().ifPresent(password -> properties.put("password", password));
-        connection = new Driver().connect("jdbc:postgresql://127.0.0.1/postgres", properties);
+        connection = new Driver().connect("jdbc:postgresql://127.0.0.1/" + URLEncoder.encode(database, UTF_8),
+                properties);
         try {
             run(SETTINGS);
         } catch (SQLException failure) {

@@ -49,6 +49,7 @@ public final class ChangePreview {
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
     private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
     private final SequencedSet<String> risks = new LinkedHashSet<>();
+    private final SwitchoverLosses losses;
     private boolean fails;
     /** How the start of a rehearsal has differed from the real records. */
     private Optional<String> falseStart = Optional.empty();
@@ -62,6 +63,7 @@ public final class ChangePreview {
         causes = ChangeCauses.between(old, next);
         changed = KnownFailures.changedBy(causes, next);
         failures = known.without(changed);
+        losses = new SwitchoverLosses(old, state);
     }
 
     /**
@@ -112,12 +114,13 @@ public final class ChangePreview {
         var paused = new PausedDependents(runs, preview.next);
         preview.remarks.addAll(paused.remarks());
         preview.risks.addAll(paused.risks());
+        preview.remarks.addAll(preview.losses.remarks());
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
                 runs.getFirst().ofAbandoned(preview.state)).toList(), List.copyOf(preview.remarks), "",
                 List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed),
-                List.copyOf(preview.risks));
+                List.copyOf(preview.risks), preview.losses.all());
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -162,6 +165,7 @@ public final class ChangePreview {
             cluster.update(next);
             postponed.addAll(new PostponedChanges(old, kept, cluster).all());
             noteSightings(cluster);
+            losses.addLateRolls(cluster, postponed);
         }
         if (!orders.isEmpty()) {
             var earlier = Pauses.in(cluster);
@@ -173,6 +177,8 @@ public final class ChangePreview {
         if (!cluster.scripts().isEmpty()) {
             remarks.add("event scripts would run, and may do otherwise: " + String.join(", ", cluster.scripts()));
         }
+        losses.addPromotions(cluster);
+        losses.addStarts(cluster, orders);
         return new RehearsedChanges(old, this::causesOf, failures, before,
                 state.sightings().toList(), cluster);
     }

@@ -44,6 +44,7 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
         var runs = new ArrayList<RehearsedChanges>();
         var causes = ChangeCauses.between(running, next);
         var failures = new KnownFailures(lacking);
+        var losses = new SwitchoverLosses(running, state);
         int variations = Timing.variations(running.services().size(), state.managers().size() + joining.size());
         for (int variation = 0; variation < variations; variation++) {
             var cluster = new Rehearsal(running, state.withoutRemoved(running), kept, variation);
@@ -71,14 +72,17 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
                 return new Preview(List.of(votes), List.of(), List.of(), "event scripts would decide: "
                         + String.join(", ", cluster.scripts()));
             }
+            losses.addPromotions(cluster);
             runs.add(new RehearsedChanges(running, _ -> causes, failures, before, state.sightings().toList(), cluster));
         }
         var paused = new PausedDependents(runs, next);
         remarks.addAll(paused.remarks());
+        remarks.addAll(losses.remarks());
         return new Preview(List.of(votes), running.declared().stream()
                 .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "",
                 List.of(), false, List.of(),
-                Stream.concat(RiskySwitchovers.in(runs, running, state).stream(), paused.risks().stream()).toList());
+                Stream.concat(RiskySwitchovers.in(runs, running, state).stream(), paused.risks().stream()).toList(),
+                losses.all());
     }
 
     static List<Integer> ids(List<String> names, ServiceConfiguration by) {
@@ -86,7 +90,7 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
     }
 
     private static Preview failure(List<String> reasons) {
-        return new Preview(List.of(), List.of(), reasons, "", List.of(), true, List.of(), List.of());
+        return new Preview(List.of(), List.of(), reasons, "", List.of(), true, List.of(), List.of(), List.of());
     }
 
     /** Why a unit keeps the daemons of its node from stopping, and what to do. */
@@ -116,6 +120,8 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
     private Preview withoutQuorum(SortedMap<ServiceName, Position> before, Rehearsal cluster, Prediction.Votes votes) {
         var meanwhile = Position.allIn(cluster);
         String why = cluster.membership().managers().isEmpty() ? "no node is left to run it" : "quorum is lost";
+        var losses = new SwitchoverLosses(running, state);
+        losses.addPromotions(cluster);
         cluster.loseQuorum(List.of());
         var unattended = cluster.unattended();
         // Those of nodes whose daemons have stopped earlier.
@@ -134,6 +140,6 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
                     new ResourceChange(service + "/the instance on " + node, ResourceChange.Deed.STOP, why)).toList();
             return new ServiceChange(service, stops.isEmpty() ? ServiceChange.Kind.UNTOUCHED
                     : ServiceChange.Kind.CHANGED, was.node(), "", stops);
-        }).toList(), unattended(cluster), "");
+        }).toList(), unattended(cluster), "", List.of(), false, List.of(), List.of(), losses.all());
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.SwitchoverLoss;
 
 /** The preview of a plan's effect on running services, as lines for people. */
 public final class EffectText {
@@ -28,6 +29,8 @@ public final class EffectText {
         var lines = new ArrayList<>(List.of("Services:"));
         preview.services().forEach(change -> change.lines(nodeName).forEach(line -> lines.add(INDENT + line)));
         preview.notes().forEach(remark -> lines.add(INDENT + "note: " + remark));
+        preview.losses().stream().flatMap(SwitchoverLoss::lines).distinct()
+                .forEach(loss -> lines.add(INDENT + "note: " + loss));
         String interrupted = names(preview, ServiceChange::interrupts);
         lines.add(interrupted.isEmpty() ? "No running service is interrupted." : "Interrupted: " + interrupted);
         Optional.of(names(preview, Preview::strands)).filter(names -> !names.isEmpty())

@@ -20,9 +20,10 @@ import org.quorate.wire.internal.ServiceFacts;
  * redundant as it was before, and the first that fails ends the command.
  *
  * @param patience how long an instance may take for that
+ * @param inPlace  whether the primary restarts where it is, although a replica could take over
  */
 public record RollingRestart(String program, String service, Status status, Requests requests, PrintStream err,
-        Duration patience) {
+        Duration patience, boolean inPlace) {
     /** For the command. */
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -54,9 +55,9 @@ public record RollingRestart(String program, String service, Status status, Requ
     }
 
     /** The steps that {@link #run} takes from this status, unless a replica's settings wait for the primary. */
-    public static List<Plan.Step> steps(String service, ClusterStatus now) {
+    public static List<Plan.Step> steps(String service, ClusterStatus now, boolean inPlace) {
         var before = running(service, now);
-        return Stream.concat(restarts(before, false).stream(), ofPrimary(before, false).stream()).toList();
+        return Stream.concat(restarts(before, false).stream(), ofPrimary(before, false, inPlace).stream()).toList();
     }
 
     /** Returns the exit status. */
@@ -70,7 +71,8 @@ public record RollingRestart(String program, String service, Status status, Requ
             var ofReplicas = restarts(before, false);
             take(ofReplicas, before);
             var waiting = waitingForRestart(service, status.read());
-            take(ofPrimary(before, ofReplicas.stream().map(Plan.Step::node).anyMatch(waiting::contains)), before);
+            take(ofPrimary(before, ofReplicas.stream().map(Plan.Step::node).anyMatch(waiting::contains), inPlace),
+                    before);
             return 0;
         } catch (Stopped stopped) {
             err.println(program + ": the rolling restart of " + service + " has stopped; the other instances run on");
@@ -78,7 +80,8 @@ public record RollingRestart(String program, String service, Status status, Requ
         }
     }
 
-    private static List<Plan.Step> ofPrimary(List<ClusterStatus.Instance> before, boolean replicasWait) {
+    private static List<Plan.Step> ofPrimary(List<ClusterStatus.Instance> before, boolean replicasWait,
+            boolean inPlace) {
         var primary = restarts(before, true);
         if (primary.isEmpty()) {
             return primary;
@@ -86,7 +89,7 @@ public record RollingRestart(String program, String service, Status status, Requ
             // PostgreSQL lets a replica lower some settings only after its primary has.
             return Stream.concat(primary.stream(), restarts(before, false).stream()).toList();
         }
-        return before.stream().noneMatch(ClusterStatus.Instance::canTakeOver) ? primary : Stream.concat(
+        return inPlace || before.stream().noneMatch(ClusterStatus.Instance::canTakeOver) ? primary : Stream.concat(
                 Stream.of(new Plan.Step(Plan.Action.RELOCATE, primary.getFirst().service(), "")), primary.stream())
                 .toList();
     }

@@ -32,6 +32,7 @@ class RollingRestartTest {
         primary stopped stopped | -         | R1                       | 0    | a lone primary restarts where it is
         started started started | -         | R1 R2 R3                 | 0    | there is no primary
         primary replica replica | pending   | R2 R3 R1 R2 R3           | 0    | a lower limit needs the primary first
+        primary replica replica | in place  | R2 R3 R1                 | 0    | the primary keeps its slots
         primary replica replica | refused   | R2                       | 5    | a refusal ends it
         primary replica replica | lags      | R2                       | 1    | the last good replica is kept
         stopped stopped stopped | -         | ''                       | 1    | nothing runs
@@ -41,7 +42,7 @@ class RollingRestartTest {
         var restart = new RollingRestart("clusvcadm", SERVICE, () -> status(states, trouble), step -> {
             asked.add(inShort(step));
             return trouble.equals("refused") ? 5 : 0;
-        }, new PrintStream(err, true, UTF_8), Duration.ZERO);
+        }, new PrintStream(err, true, UTF_8), Duration.ZERO, trouble.equals("in place"));
 
         assertThat(restart.run()).isEqualTo(exit);
         assertThat(String.join(" ", asked)).isEqualTo(requests);
@@ -52,7 +53,7 @@ class RollingRestartTest {
     @CsvSource({"primary replica replica, R2 R3 r R1", "replica primary stopped, R1 r R2",
         "primary stopped stopped, R1", "started started started, R1 R2 R3", "stopped stopped stopped, ''"})
     void theStepsForThePredictorHaveTheSwitchover(String states, String steps) {
-        assertThat(RollingRestart.steps(SERVICE, status(states, "-")).stream().map(RollingRestartTest::inShort)
+        assertThat(RollingRestart.steps(SERVICE, status(states, "-"), false).stream().map(RollingRestartTest::inShort)
                 .collect(Collectors.joining(" "))).isEqualTo(steps);
     }
 

@@ -24,6 +24,8 @@ public enum Attribute {
     TRIALS("postgres-", "-trials"),
     /** A {@link LoginReport} of the requests to {@code role_port}. */
     PORT("postgres-", "-port"),
+    /** The slots and unlogged tables that a switchover could lose. It outlasts a stop of the instance. */
+    HOLDINGS("postgres-", "-holdings"),
     /** How far the archiver of a primary has come. It outlasts a stop of the instance. */
     ARCHIVER("postgres-", "-archiver"),
     /** A {@link Watermark}. Unlike the others, it is stored on the nodes' disks. */

@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param walEnd   where its WAL ends, perhaps within a record; 0 if neither the disk nor the server was asked
  * @param parts    the data directory, pg_wal and the tablespaces, in that order; none without a database
  * @param slots    present only in a check of a server that answers
+ * @param unlogged the unlogged tables, in such a check of a primary
  */
-public record Inventory(String system, int timeline, long walEnd, List<Part> parts, Optional<List<Upkeep.Slot>> slots) {
+public record Inventory(String system, int timeline, long walEnd, List<Part> parts, Optional<List<Upkeep.Slot>> slots,
+        List<String> unlogged) {
     /**
      * The share of the inventory that needs no server.
      *
@@ -53,7 +55,8 @@ public record Inventory(String system, int timeline, long walEnd, List<Part> par
         long told = server.session().map(session -> Math.max(session.flushed(),
                 Math.max(session.replay().received(), session.replay().replayed()))).orElse(0L);
         return new Inventory(data.control().system(), data.timeline(), Math.max(data.onDisk().walEnd(), told),
-                data.onDisk().parts(), server.session().flatMap(Session::upkeep).map(Upkeep::slots));
+                data.onDisk().parts(), server.session().flatMap(Session::upkeep).map(Upkeep::slots),
+                server.session().flatMap(Session::upkeep).map(Upkeep::unlogged).orElse(List.of()));
     }
 
     /** The part that has pg_wal; empty without a database. */

@@ -14,17 +14,35 @@ import org.quorate.postgres.core.archive.Archiver;
  * @param belowLimits    whether a setting is lower than the primary's, so that a standby cannot go on
  * @param commitsWait    false if {@code synchronous_commit} lets commits ignore the replicas by default
  * @param awaitsWal      whether a process waits for WAL to be written
+ * @param unlogged       a primary's unlogged tables, each with its database and schema
  */
 public record Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, String> files, String mistake,
-        List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal, Archiver archiver) {
+        List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal, Archiver archiver,
+        List<String> unlogged) {
     public Upkeep {
         slots = List.copyOf(slots);
         pendingRestart = List.copyOf(pendingRestart);
+        unlogged = List.copyOf(unlogged);
+    }
+
+    /** That of a server without unlogged tables. */
+    public Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, String> files, String mistake,
+            List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal,
+            Archiver archiver) {
+        this(slots, roleCurrent, files, mistake, pendingRestart, belowLimits, commitsWait, awaitsWal, archiver,
+                List.of());
+    }
+
+    /** This with these unlogged tables. */
+    public Upkeep withUnlogged(List<String> tables) {
+        return new Upkeep(slots, roleCurrent, files, mistake, pendingRestart, belowLimits, commitsWait, awaitsWal,
+                archiver, tables);
     }
 
     /** The same for a server that can be given a valid copy of its files. */
     public Upkeep withoutMistake() {
-        return new Upkeep(slots, roleCurrent, files, "", pendingRestart, belowLimits, commitsWait, awaitsWal, archiver);
+        return new Upkeep(slots, roleCurrent, files, "", pendingRestart, belowLimits, commitsWait, awaitsWal, archiver,
+                unlogged);
     }
 
     /**

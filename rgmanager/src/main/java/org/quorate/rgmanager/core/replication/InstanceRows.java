@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.config.postgres.Holdings;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -37,9 +38,17 @@ record InstanceRows(Instances instances) {
     }
 
     Stream<ServiceFacts.Finding> findings() {
-        return instances.nodes(instances::runs).stream().flatMap(node -> resources(node)
+        return Stream.concat(instances.nodes(instances::runs).stream().flatMap(node -> resources(node)
                 .flatMap(use -> context().attribute(node, AttributeNames.findings(use.resource().name())).stream())
-                .flatMap(text -> ServiceFacts.Finding.allOf(instances.service(), node, text)));
+                .flatMap(text -> ServiceFacts.Finding.allOf(instances.service(), node, text))), holdings());
+    }
+
+    private Stream<ServiceFacts.Finding> holdings() {
+        int primary = instances.primary();
+        return resources(primary).filter(_ -> primary != 0)
+                .flatMap(use -> context().attribute(primary, Holdings.attribute(use.resource().name())).stream())
+                .flatMap(text -> Holdings.parse(text).stream())
+                .flatMap(holdings -> ServiceFacts.Finding.allOf(instances.service(), primary, holdings));
     }
 
     /** Without a primary, nothing keeps the agent's value up to date. */

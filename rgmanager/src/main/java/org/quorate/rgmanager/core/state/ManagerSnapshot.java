@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.config.postgres.Holdings;
 import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
@@ -78,20 +79,21 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
     }
 
     /**
-     * The scores, the databases' records, rgmanager's own stored values, and 1 or 0 for each other attribute that bears
-     * on placement.
+     * The scores, the databases' records and holdings, rgmanager's own stored values, and 1 or 0 for each other
+     * attribute that bears on placement.
      */
     private static List<NodeAttribute> attributesOf(CoreContext context) {
         var relations = context.configuration().relations();
         var replicated = context.configuration().replicated();
         var switches = new TreeSet<String>();
         var scores = new TreeSet<String>();
-        var records = new TreeSet<String>();
+        var ofDatabases = new TreeSet<String>();
         relations.requiring().forEach(service -> switches.addAll(relations.required(service)));
         for (var service : replicated.all()) {
             switches.add(AttributeNames.ban(service));
             replicated.promoted(service).forEach(resource -> scores.add(AttributeNames.score(resource)));
-            replicated.promoted(service).forEach(resource -> records.add(InstanceOrder.recordAttribute(resource)));
+            replicated.promoted(service).forEach(resource ->
+                    ofDatabases.addAll(List.of(InstanceOrder.recordAttribute(resource), Holdings.attribute(resource))));
         }
         var kept = new ArrayList<NodeAttribute>();
         context.attributes().sightings().all().forEach(seen -> kept.add(Sightings.attribute(seen.withoutOutput())));
@@ -104,7 +106,7 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 // The nodes of a prediction have other starts, and only the orders and sightings in force are kept.
                 continue;
             } else if (scores.contains(one.name()) && Promotion.isScore(one.value())
-                    || records.contains(one.name()) || AttributeNames.outdatedUnit(one.name()).isPresent()
+                    || ofDatabases.contains(one.name()) || AttributeNames.outdatedUnit(one.name()).isPresent()
                     || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
             } else if (AttributeNames.endangersSwitchover(one)) {

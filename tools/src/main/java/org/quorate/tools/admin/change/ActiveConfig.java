@@ -103,7 +103,8 @@ public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
     /** The effect if this node fails. */
     public Effect effectOfFailure(String node) {
         try {
-            return Effect.of(predictFailure(node));
+            var prediction = predictFailure(node);
+            return Effect.of(prediction).and(Effect.ofLosses(new DatabaseHoldings(this).lostIn(prediction), config));
         } catch (IOException unanswered) {
             return Effect.unknown(unanswered.getMessage());
         }

@@ -48,8 +48,11 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
         var moving = predicted.preview().services().stream().filter(one -> OPERATED.contains(one.kind()))
                 .map(ServiceChange::service).toList();
         if (!moving.isEmpty()) {
-            tested = tested.and(new Probing(active.paths()).beforeStarts(moving));
-            predicted = seen.isPresent() && seen.equals(sightings()) ? predicted : predict(plan);
+            var probing = new Probing(active.paths());
+            var databases = probing.ofDatabases(moving);
+            tested = tested.and(probing.beforeStarts(moving)).and(databases.orElse(Effect.NONE));
+            predicted = databases.isEmpty() && seen.isPresent() && seen.equals(sightings()) ? predicted
+                    : predict(plan);
         }
         return new Judged(tested.and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
                 .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty(), faults);

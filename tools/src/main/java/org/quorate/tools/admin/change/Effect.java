@@ -8,6 +8,7 @@ import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.Touched;
 import org.quorate.cli.ShortList;
+import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.tools.admin.whatif.PredictionReport;
@@ -15,6 +16,7 @@ import org.quorate.whatif.Fate;
 import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Preview;
 import org.quorate.whatif.Supervision;
+import org.quorate.whatif.SwitchoverLoss;
 
 /**
  * What a change is predicted to do.
@@ -64,7 +66,15 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
                 .filter(service -> !service.lines().isEmpty()).toList(),
-                Stream.concat(abandoning(preview).stream(), preview.risks().stream()).toList(), preview.fails());
+                Stream.concat(abandoning(preview).stream(), preview.risks().stream()).toList(), preview.fails())
+                .and(ofLosses(preview.losses(), config));
+    }
+
+    /** A slot needs {@code --force}, unless cluster.conf accepts its loss. */
+    static Effect ofLosses(List<SwitchoverLoss> losses, ClusterConfig config) {
+        var accepted = AcceptedWarning.inForce(config.root(), System.currentTimeMillis());
+        return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> "Note: " + note)
+                .toList(), List.of(), losses.stream().flatMap(loss -> loss.risks(accepted)).distinct().toList());
     }
 
     private static List<String> abandoning(Preview preview) {

@@ -33,7 +33,7 @@ public record Probing(Paths paths) {
 
     /** Probes all services before a change that may move any of them. */
     public Effect beforeMoves() {
-        return effectOf(give(ALL));
+        return effectOf(give(ALL)).and(ofDatabases(List.of()).orElse(Effect.NONE));
     }
 
     /** Probes the services that an update would start again. */
@@ -49,8 +49,22 @@ public record Probing(Paths paths) {
         }
         List<ServiceName> services = starts.stream().anyMatch(order -> order.service().isEmpty()) ? List.of()
                 : starts.stream().map(order -> ServiceName.parse(order.service())).toList();
-        return effectOf(give(new ServiceOrder.Probe(services,
+        var probed = effectOf(give(new ServiceOrder.Probe(services,
                 starts.stream().anyMatch(order -> order.action().endsPause()))));
+        return starts.stream().allMatch(order -> order.action() == Plan.Action.RESTART) ? probed
+                : probed.and(ofDatabases(services).orElse(Effect.NONE));
+    }
+
+    /** Has the databases among these services, or all, list what a switchover would lose. Empty if there is none. */
+    Optional<Effect> ofDatabases(List<ServiceName> services) {
+        try {
+            return new DatabaseHoldings(ActiveConfig.read(paths)).refresh(services);
+        } catch (IOException saidByThePrediction) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** Probes that do not end need {@code --force}. A rolling upgrade has none, and must go on without it. */

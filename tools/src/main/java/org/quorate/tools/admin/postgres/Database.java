@@ -42,7 +42,7 @@ record Database(ActiveConfig active, ServiceName service, Element resource) {
     }
 
     /** The update of cluster.conf, and then the rolling restart if the nodes say that one is needed. */
-    PlannedChange change(SettingsEdit edit, boolean mayRestart, SettleWait wait) throws IOException {
+    PlannedChange change(SettingsEdit edit, boolean mayRestart, boolean inPlace, SettleWait wait) throws IOException {
         var next = edit.applyTo(shared());
         var draft = new ServiceDrafts(active.draft(), service.text()).set(Optional.of(TYPE + ":" + name()),
                 new TreeMap<>(
@@ -57,7 +57,7 @@ record Database(ActiveConfig active, ServiceName service, Element resource) {
                 return update.with(update.effect().noting("Run 'quorate service restart "
                         + Names.shortName(service.text()) + "' when it suits you."));
             }
-            var roll = new ServiceOrders(active.paths(), service.text()).restartInTurn(true);
+            var roll = new ServiceOrders(active.paths(), service.text()).restartInTurn(true, inPlace);
             return new PlannedChange(update.effect().and(roll.effect()), true, true, progress -> {
                 update.action().run(progress);
                 wait.await(active.paths(), ActiveConfig.PROGRAM, System.err);

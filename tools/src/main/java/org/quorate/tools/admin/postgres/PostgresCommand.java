@@ -55,13 +55,19 @@ public final class PostgresCommand {
             @Option(names = "--remove-rule", paramLabel = RULE, description = "Remove that line again.")
             List<String> removed,
             @Option(names = "--no-restart", description = "Leave a restart that is needed for later.")
-            boolean noRestart) throws IOException, InterruptedException {
+            boolean noRestart,
+            @Option(names = "--in-place", description = "Restart the primary where it is, without a switchover.")
+            boolean inPlace) throws IOException, InterruptedException {
+        if (noRestart && inPlace) {
+            throw new WrongInput("give either --no-restart or --in-place");
+        }
         if (words == null && added == null && removed == null) {
             throw new WrongInput("name the service, and then give KEY=VALUE, --add-rule or --remove-rule");
         }
         var edit = new SettingsEdit(Settings.parse(Objects.requireNonNullElse(words, List.of())),
                 Objects.requireNonNullElse(added, List.of()), Objects.requireNonNullElse(removed, List.of()));
-        return options.run(paths -> Database.of(paths, service).change(edit, !noRestart, options.settleWait()));
+        return options.run(paths -> Database.of(paths, service)
+                .change(edit, !noRestart, inPlace, options.settleWait()));
     }
 
     @Command(name = "clone", description = "Replace a node's copy by a new one of the primary.")

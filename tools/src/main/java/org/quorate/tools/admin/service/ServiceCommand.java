@@ -131,9 +131,15 @@ public final class ServiceCommand {
     int restart(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource,
             @Option(names = "--on", paramLabel = NODE, description = "Only this node's instance, without a switchover.")
-            Optional<String> node) throws IOException, InterruptedException {
+            Optional<String> node,
+            @Option(names = "--in-place", description = "All instances in turn, without a switchover.")
+            boolean inPlace) throws IOException, InterruptedException {
         if (resource.isPresent() && node.isPresent()) {
             throw new WrongInput("give either a resource or --on");
+        } else if (inPlace && (resource.isPresent() || node.isPresent())) {
+            throw new WrongInput("'--in-place' restarts all instances; leave out the resource and '--on'");
+        } else if (inPlace) {
+            return options.run(paths -> new ServiceOrders(paths, service).restartInPlace());
         }
         return options.run(paths -> node.isPresent() ? new ServiceOrders(paths, service).restartOn(node.get())
                 : new ServiceOrders(paths, service).restart(resource));

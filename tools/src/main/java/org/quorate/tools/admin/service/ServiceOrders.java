@@ -186,30 +186,40 @@ public final class ServiceOrders {
             return isIn(ServiceState.DISABLED) ? start(Optional.empty())
                     : active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
-        return restartInTurn(!RollingRestart.waitingForRestart(name.text(), status).isEmpty());
+        return restartInTurn(!RollingRestart.waitingForRestart(name.text(), status).isEmpty(), false);
+    }
+
+    /** Restarts the instances in turn, and the primary without a switchover. */
+    PlannedChange restartInPlace() throws IOException {
+        if (instances().isEmpty()) {
+            throw new WrongInput(name + " has no instances; leave out '--in-place'");
+        }
+        return restartInTurn(false, true);
     }
 
     /** Restarts the instances in turn. */
-    public PlannedChange restartInTurn(boolean forSettings) throws IOException {
-        var steps = RollingRestart.steps(name.text(), status);
+    public PlannedChange restartInTurn(boolean forSettings, boolean inPlace) throws IOException {
+        var steps = RollingRestart.steps(name.text(), status, inPlace);
         if (steps.isEmpty()) {
             throw new IOException(name + " has no running instance; 'quorate service why "
                     + Names.shortName(name.text()) + "' says why");
         }
         var effect = Effect.NONE.noting("One step at a time: "
                 + steps.stream().map(ServiceOrders::inWords).collect(Collectors.joining(", ")) + ".");
-        if (steps.stream().anyMatch(step -> step.action() == Plan.Action.RELOCATE) && forSettings) {
+        // A replica that has caught up meanwhile must not bring a switchover that nobody has seen in the preview.
+        boolean switches = steps.stream().anyMatch(step -> step.action() == Plan.Action.RELOCATE);
+        if (switches && forSettings) {
             effect = effect.noting("If the replicas can apply a setting only after the primary, the primary restarts"
                     + " without a switchover, and then they restart again.");
         }
-        return PlannedChange.of(effect.and(active.effectOf(steps)), this::roll);
+        return PlannedChange.of(effect.and(active.effectOf(steps)), progress -> roll(!switches, progress));
     }
 
     private static String inWords(Plan.Step ofRoll) {
         return ofRoll.action() == Plan.Action.RELOCATE ? "switch over" : "restart on " + ofRoll.node();
     }
 
-    private void roll(PrintWriter progress) throws IOException {
+    private void roll(boolean inPlace, PrintWriter progress) throws IOException {
         int exitStatus = new RollingRestart(ActiveConfig.PROGRAM, name.text(), active::status, step -> {
             progress.println("Step: " + inWords(step));
             try {
@@ -219,7 +229,7 @@ public final class ServiceOrders {
                 progress.println(failed.getMessage());
                 return 1;
             }
-        }, System.err, RollingRestart.PATIENCE).run();
+        }, System.err, RollingRestart.PATIENCE, inPlace).run();
         if (exitStatus != 0) {
             throw new IOException("not all instances of " + name + " were restarted");
         }

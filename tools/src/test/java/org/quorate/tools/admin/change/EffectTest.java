@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
@@ -16,9 +18,36 @@ import org.quorate.whatif.Preview;
 import org.quorate.whatif.Remark;
 import org.quorate.whatif.Scenario;
 import org.quorate.whatif.Supervision;
+import org.quorate.whatif.SwitchoverLoss;
 
 class EffectTest {
     private static final ServiceName WEB = ServiceName.parse("web");
+
+    @ParameterizedTest(name = "{5}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # slot | uncopied | accepted  | until | needs force | because
+        ''     | ''       | ''        | 2999  | false       | unlogged tables are only named
+        cdc    | ''       | ''        | 2999  | true        | a consumer loses its changes
+        ''     | cdc      | ''        | 2999  | true        | so it does if the target has no copy
+        cdc    | ''       | db cdc    | 2999  | false       | the loss is accepted
+        cdc    | ''       | db cdc    | 2001  | true        | the acceptance has ended
+        cdc    | ''       | db other  | 2999  | true        | it is for another slot
+        cdc    | ''       | other cdc | 2999  | true        | it is for another database
+        """)
+    void aLostSlotNeedsForceOrAnAcceptance(String slot, String uncopied, String accepted, int until, boolean refused,
+            String because) {
+        var config = ClusterConfig.despiteErrors(ClusterFile.parse(("<cluster><accepted_warning names='" + accepted
+                + "' kind='slot-only-on-primary' until='" + until + "-01-01T00:00:00Z'/></cluster>").getBytes(UTF_8))
+                .root().orElseThrow());
+        var loss = new SwitchoverLoss(ServiceName.parse("db"), slot.lines().toList(), List.of("shop.public.cache"),
+                "n2", uncopied.lines().toList());
+
+        var effect = Effect.of(new Preview(List.of(), List.of(), List.of(), "", List.of(), false, List.of(), List.of(),
+                List.of(loss)), config);
+
+        assertThat(effect.objections()).as(because).hasSize(refused ? 1 : 0);
+        assertThat(String.join("\n", effect.lines())).contains("shop.public.cache", slot + uncopied);
+    }
 
     @Test
     void aPreviewNamesThePausesOfServicesThatRunOn() {
@@ -27,7 +56,7 @@ class EffectTest {
                 "", List.of(new Supervision(WEB, Supervision.Part.SERVICE, "", true),
                         new Supervision(WEB, Supervision.Part.INSTANCE, "n1", true),
                         new Supervision(WEB, Supervision.Part.RESOURCE, "script:app", false)), false, List.of(),
-                List.of());
+                List.of(), List.of());
 
         var effect = Effect.of(preview, config);
 
@@ -56,7 +85,7 @@ class EffectTest {
         var removed = new ServiceChange(ServiceName.parse("old"), ServiceChange.Kind.ABANDONED, 1, "", List.of());
         var effect = Effect.of(new Preview(List.of(), List.of(removed), List.of(), "", List.of(), false, List.of(
                 new Preview.Postponed(WEB, "", List.of("script:app")),
-                new Preview.Postponed(ServiceName.parse("db"), "n1", List.of())), List.of()), config);
+                new Preview.Postponed(ServiceName.parse("db"), "n1", List.of())), List.of(), List.of()), config);
 
         assertThat(effect.objections()).map(line -> line.split(" would ", -1)[0])
                 .containsExactly("service:old", "script:app of service:web");
