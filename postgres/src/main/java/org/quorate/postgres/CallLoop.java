@@ -291,6 +291,7 @@ final class CallLoop {
                 directory.stamp(view.orElseThrow().self());
                 server.start(asStandby, view.orElseThrow().self());
             }
+            case Step.RecoverServer(var wiring) -> server.recover(wiring, view.orElseThrow().self());
             case Step.Configure(var wiring) -> server.configure(wiring, view.orElseThrow().self());
             case Step.StopServer(var force) -> server.stop(force);
             case Step.StopReceiver() -> server.stopReceiver();

@@ -28,6 +28,7 @@ public final class Instance {
     private final Members members = new Members();
     private final CommitWatch commits = new CommitWatch();
     private final Watermarks watermarks = new Watermarks();
+    private final Recovery recovery = new Recovery(shutdown);
     private final Primary primary;
     private final Replica replica;
     /** The current call; the two fields below change with it. */
@@ -62,6 +63,7 @@ public final class Instance {
         call = next;
         promotion = new Promotion(shutdown, members);
         taken.clear();
+        recovery.begin(next);
     }
 
     /** The steps to take before the next observation; never none. */
@@ -69,6 +71,9 @@ public final class Instance {
         var round = new Round(options, call, facts, now);
         shutdown.observe(facts.server());
         watermarks.observe(round);
+        if (recovery.tend(round)) {
+            return round.steps();
+        }
         if (facts.view().filter(ClusterView::quorate).isPresent()) {
             Archiving.report(round);
         }
@@ -183,9 +188,9 @@ public final class Instance {
     }
 
     /** Lets the replicas elect, and rgmanager see that one of them would be ready sooner. */
-    private Round resign(Round round) {
+    static Round resign(Round round) {
         return round.isRecordsPrimary() && round.view().hasPrimary()
-                ? round.publish(NodeState.REPLICA).score(Scores.afterCrash(options, false)) : round;
+                ? round.publish(NodeState.REPLICA).score(Scores.afterCrash(round.options, false)) : round;
     }
 
     /** After a clean shutdown only the archiver may be left, which can take long and commits nothing. */

@@ -43,6 +43,8 @@ public final class LocalServer {
     private final Path serving;
     /** The server that this supervisor has started last; it takes a moment to write its pid file. */
     private Optional<Process> launched = Optional.empty();
+    /** The same, until it is told to stop. Only its parent learns why a process has ended. */
+    private Optional<Launcher.Launched> child = Optional.empty();
     /** These three are of the last observation. */
     private Optional<Postmaster> postmaster = Optional.empty();
     private Children.Found found = Children.Found.NONE;
@@ -136,6 +138,8 @@ public final class LocalServer {
     /** The facts, after {@link #locate}. Slots and settings are read only for a check. */
     public Server observe(Data data, boolean check) throws IOException {
         found = postmaster.map(one -> children.of(one.process())).orElse(Children.Found.NONE);
+        var sinceCrash = postmaster.isEmpty() && launched.filter(Process::isAlive).isEmpty() && child.isPresent()
+                ? Launcher.sinceCrash(child.get()) : Optional.<Duration>empty();
         var phase = phase(data);
         boolean hangs = silent.isPresent() && silent.equals(postmaster.map(Postmaster::process));
         var session = postmaster.filter(_ -> !hangs && (phase == Phase.PRIMARY || phase == Phase.STANDBY))
@@ -149,7 +153,7 @@ public final class LocalServer {
                 .map(name -> WalFiles.segmentStart(name, directory.controlFile().segmentBytes())).orElse(0L);
         return new Server(phase, isOurs(), hangs, postmaster.map(Postmaster::port).orElse(0), wiring,
                 new Server.Helpers(receiver(session.isPresent()), found.senders(), replaying), sessions.checkpoints(),
-                session);
+                session, sinceCrash);
     }
 
     /** A failure is no fault of the server, and the next check tries again. */
@@ -223,8 +227,21 @@ public final class LocalServer {
 
     /** Launches the server. */
     public void start(boolean asStandby, String self) throws IOException {
-        var started = new Launcher(resource, programs, directory, config, serving).start(asStandby, self);
-        wiring = Wiring.DETACHED;
+        started(launcher().start(asStandby, Wiring.DETACHED, self), Wiring.DETACHED);
+    }
+
+    /** Launches the primary again after a crash. */
+    public void recover(Wiring same, String self) throws IOException {
+        started(launcher().again(child.orElseThrow(), same, self), same);
+    }
+
+    private Launcher launcher() {
+        return new Launcher(resource, programs, directory, config, serving);
+    }
+
+    private void started(Launcher.Launched started, Wiring given) {
+        wiring = given;
+        child = Optional.of(started);
         launched = Optional.of(started.process());
         guard.started(started.onCopy());
     }
@@ -271,6 +288,7 @@ public final class LocalServer {
 
     /** Tells the server to end. */
     public void stop(Step.Force force) throws IOException {
+        child = Optional.empty();
         Files.deleteIfExists(serving);
         sessions.close();
         if (force == Step.Force.KILL || postmaster.isEmpty()) {

@@ -119,7 +119,7 @@ final class ServerConfig {
         String bound = TextFiles.read(base).lines().findFirst().orElseGet(() -> "max_slot_wal_keep_size = "
                 + Math.min(resource.data().resolve("pg_wal").toFile().getUsableSpace() >> 21, Integer.MAX_VALUE)
                 + "MB");
-        return TextFiles.update(base, bound + "\nwal_retrieve_retry_interval = 1s\n"
+        return TextFiles.update(base, bound + "\n"
                 + ConfigSources.include(sources.chosen())
                 + (own.getOrDefault("listen_addresses", "localhost").equals("localhost") ? "listen_addresses = '*'\n"
                         : "")
@@ -236,7 +236,11 @@ final class ServerConfig {
     /** Writes the settings, and returns whether the server must read its files again. */
     boolean write(Wiring wiring, String self) throws IOException {
         TextFiles.update(resource.work().resolve("archive"), wiring.archive() + "\n");
-        var lines = new ArrayList<>(List.of("include 'base.conf'",
+        // Commits wait for a replica, so one that has just lost its connection must notice a recovered primary at once.
+        boolean eager = wiring.upstream().filter(Wiring.Upstream::mustBePrimary).isPresent()
+                && wiring.archive() == Wiring.Archive.OFF;
+        var lines = new ArrayList<>(List.of("wal_retrieve_retry_interval = " + (eager ? "50ms" : "1s"),
+                "include 'base.conf'",
                 "primary_conninfo = " + quoted(wiring.upstream().map(upstream -> SENDER_TIMEOUT
                         + resource.address(upstream.node(), upstream.port(), self)
                         + (upstream.mustBePrimary() ? " target_session_attrs=primary" : ""))

@@ -67,7 +67,7 @@ final class Disk {
         var log = wal.get();
         long end = state == Control.State.SHUT_DOWN ? log.end() : log.endOf(reached);
         var tablespace = new Inventory.Part(Inventory.Kind.TABLESPACE, "space",
-                lacksPart ? Inventory.Condition.MISSING : Inventory.Condition.WHOLE, 0, 0);
+                lacksPart ? Inventory.Condition.MISSING : Inventory.Condition.WHOLE, 1L << 40, 1L << 40);
         boolean restoring = flags.contains(Data.Flag.BACKUP) || flags.contains(Data.Flag.REWINDING);
         return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, 0, end), mark,
                 List.copyOf(flags), log.timeline(), log.forks(timeline),

@@ -25,6 +25,7 @@ import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
+import org.quorate.time.Moment;
 
 /** A simulated node: its disk, its server, and a supervisor that takes one of the core's steps at a time. */
 final class Machine {
@@ -51,6 +52,10 @@ final class Machine {
     private Optional<ClusterView> view = Optional.empty();
     private Optional<Source> source = Optional.empty();
     private Facts facts;
+    /** The server that this supervisor has launched. */
+    private Optional<ModelServer> child = Optional.empty();
+    /** When that one ended because of a crashed backend. */
+    private Optional<Moment> crashedAt = Optional.empty();
 
     Machine(World world, String name) {
         this.world = world;
@@ -93,6 +98,8 @@ final class Machine {
     void killSupervisor() {
         core = new Instance(world.options);
         knowsWiring = false;
+        child = Optional.empty();
+        crashedAt = Optional.empty();
         server.ifPresent(running -> running.checkpoints = Server.Checkpoints.NONE);
         server.ifPresent(running -> running.checkpointsDue = 0);
         job = job.kind() == Job.Kind.INSTALL ? Job.NONE : job;
@@ -116,6 +123,14 @@ final class Machine {
 
     void crashServer() {
         server = Optional.empty();
+    }
+
+    /** The postmaster exits by itself, with a status that only its parent learns. */
+    void crashBackend() {
+        if (server.isPresent() && server.equals(child)) {
+            crashedAt = Optional.of(world.now);
+        }
+        crashServer();
     }
 
     /** As at the end of the agent's {@code stop}. */
@@ -151,7 +166,9 @@ final class Machine {
                 knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
                         running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
                 running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
-                Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty())), job, source,
+                child.filter(_ -> crashedAt.isPresent()).map(ended -> ended.wiring).orElse(Wiring.DETACHED),
+                Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty(),
+                crashedAt.map(at -> at.until(world.now)))), job, source,
                 new Trials("", List.of(), "", LoginReport.NONE, server.flatMap(running -> running.stalledSince)
                         .map(since -> since.until(world.now)).orElse(Duration.ZERO)), Optional.empty());
     }
@@ -166,6 +183,7 @@ final class Machine {
         }
         boolean mayFail = step instanceof Step.Put || step instanceof Step.WriteMark || step instanceof Step.Configure
                 || step instanceof Step.StartServer || step instanceof Step.Promote
+                || step instanceof Step.RecoverServer
                 || step instanceof Step.Await && call.orElseThrow().action() == Call.Action.DEMOTE;
         if (mayFail && world.strikes(0.005) || !carryOut(step)) {
             world.trace("    which fails");
@@ -188,6 +206,10 @@ final class Machine {
             case Step.RemoveRequests() ->
                     disk.flags.removeAll(List.of(Data.Flag.PROMOTE_REQUEST, Data.Flag.CLONE_REQUEST));
             case Step.StartServer(boolean asStandby) -> start(asStandby);
+            case Step.RecoverServer(var wiring) -> {
+                start(false);
+                server.orElseThrow().recoverInPlace(wiring);
+            }
             case Step.Configure(var wiring) -> {
                 if (wiring.upstream().isPresent() && call.orElseThrow().action() != Call.Action.PROMOTE) {
                     requireNoMarkOfPromotion();
@@ -197,6 +219,7 @@ final class Machine {
             }
             case Step.StopServer(var force) -> {
                 ours = false;
+                crashedAt = Optional.empty();
                 server = server.filter(running -> force == Step.Force.FAST || running.frozen
                         && force == Step.Force.IMMEDIATE);
                 server.ifPresent(running -> running.phase = Phase.STOPPING);
@@ -264,6 +287,8 @@ final class Machine {
             disk.flags.remove(Data.Flag.STANDBY_SIGNAL);
         }
         server = Optional.of(new ModelServer(world, this, asStandby));
+        child = server;
+        crashedAt = Optional.empty();
         ours = true;
         knowsWiring = true;
     }

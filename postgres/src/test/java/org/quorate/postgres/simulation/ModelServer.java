@@ -47,6 +47,8 @@ final class ModelServer {
     private long received;
     private Optional<Link> link = Optional.empty();
     private boolean wasPrimary;
+    /** The chance in each tick that its crash recovery as a primary ends; 0 for any other start. */
+    private double recoveryPace;
 
     /** The connection of this standby, with what its sender knows. */
     private static final class Link {
@@ -68,9 +70,17 @@ final class ModelServer {
         wal = machine.disk.wal.orElseThrow();
         wal.histories.tailMap(wal.timeline() + 1).clear();
         wal.keepTorn();
-        wal.partial = 0;
+        // A primary goes on behind half a record, which its replicas may have.
+        wal.partial = asStandby ? 0 : wal.partial;
         replayed = machine.disk.state == Control.State.SHUT_DOWN ? wal.entries.size()
                 : Math.max(machine.disk.reached, wal.entries.size() - 20);
+    }
+
+    /** Some recoveries take longer than their WAL suggests. */
+    void recoverInPlace(Wiring given) {
+        wiring = given;
+        commitsWait = !given.standbys().equals(Standbys.NONE);
+        recoveryPace = world.strikes(0.2) ? 0.002 : 0.2;
     }
 
     void tick() {
@@ -90,7 +100,7 @@ final class ModelServer {
     private void start() {
         var disk = machine.disk;
         disk.flags.remove(Data.Flag.BACKUP);
-        if (!asStandby) {
+        if (!asStandby && recoveryPace == 0) {
             World.require(disk.state == Control.State.SHUT_DOWN, "only a clean primary starts as one");
             becomePrimary();
             return;
@@ -101,6 +111,14 @@ final class ModelServer {
     }
 
     private void recover() {
+        if (recoveryPace > 0) {
+            if (world.chance(recoveryPace)) {
+                wal.append(world.nextId(), wal.timeline());
+                world.recoveries++;
+                becomePrimary();
+            }
+            return;
+        }
         if (replayed < wal.entries.size() && (!paused || promoting) && world.chance(0.6)) {
             replayed++;
         }

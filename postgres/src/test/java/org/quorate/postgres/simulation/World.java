@@ -30,6 +30,8 @@ final class World {
     final Options options;
     final List<Machine> machines = new ArrayList<>();
     Moment now = Moment.START;
+    /** How often a crashed primary has come back where it was. */
+    int recoveries;
 
     private final ModelManager manager = new ModelManager(this);
     final Administrator administrator = new Administrator(this, manager);
@@ -47,7 +49,7 @@ final class World {
     private int promotions;
 
     /** How much a run has exercised. */
-    record Totals(int commits, int promotions) {}
+    record Totals(int commits, int promotions, int recoveries) {}
 
     World(long seed) {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -80,7 +82,7 @@ final class World {
             }
             calm();
             dba.work();
-            return new Totals(acknowledged.size(), promotions);
+            return new Totals(acknowledged.size(), promotions, recoveries);
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(String.join("\n", trace) + "\n" + options + "\n" + shared.record().text() + "\n"
                     + failure, failure);
@@ -137,6 +139,11 @@ final class World {
     }
 
     private void strike(Machine machine) {
+        if (chance(0.15)) {
+            trace("FAULT: a backend of the primary crashes");
+            manager.holder.ifPresent(Machine::crashBackend);
+            return;
+        }
         int fault = random.nextInt(17);
         trace("FAULT " + fault + " on " + machine.name);
         switch (fault) {

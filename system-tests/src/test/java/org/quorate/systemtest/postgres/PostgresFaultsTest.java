@@ -22,12 +22,12 @@ import org.quorate.systemtest.postgres.PostgresNodes.Node;
 @Tag("installed")
 @Tag("nightly")
 class PostgresFaultsTest extends OnPostgresNodes {
-    private static final String FILL = "create table big as select generate_series(1, 600000)";
-
+    /** The server recovers in place from the first crash, and not from the second. */
     private void crash(Node node) {
-        var postmaster = node.postmaster();
-        node.sql("copy (select 1) to program 'kill -s KILL $PPID'", 30);
-        await().until(() -> !postmaster.isAlive());
+        PostgresRecoveryTest.killBackend(node);
+        assertThat(node.call("status", Map.of()).status()).isEqualTo(8);
+        node.sql("create table big as select generate_series(1, 600000)");
+        PostgresRecoveryTest.killBackend(node);
         assertThat(node.call("status", Map.of()).out()).contains("the server has exited", "terminated by signal 9");
     }
 
@@ -51,7 +51,7 @@ class PostgresFaultsTest extends OnPostgresNodes {
     @Test
     void aPromotionWaitsForALongCrashRecovery() throws IOException {
         create(1, "on").form();
-        a.sql(FILL + "; insert into t values (1)");
+        a.sql("insert into t values (1)");
         crash(a);
         a.succeeds("stop");
         var held = CompletableFuture.supplyAsync(() -> cluster.sh("until pid=$(pgrep -P \"$(head -n 1 " + a.data
@@ -68,7 +68,7 @@ class PostgresFaultsTest extends OnPostgresNodes {
 
         promotion.join();
         assertThat(a.rows()).isEqualTo("1");
-        assertThat(a.log()).containsOnlyOnce("redo starts at");
+        assertThat(a.log().substring(a.log().lastIndexOf("terminated by signal 9"))).containsOnlyOnce("redo starts at");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.postgres.core.fact;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,9 +11,16 @@ import java.util.Optional;
  * @param silent  whether it has left a new connection unanswered
  * @param wiring  the settings that it was last given
  * @param session empty if the supervisor has no connection
+ * @param sinceCrash the time since its postmaster exited, if a crash of another of its processes is known as the cause
  */
 public record Server(Phase phase, boolean ours, boolean silent, int port, Wiring wiring, Helpers helpers,
-        Checkpoints checkpoints, Optional<Session> session) {
+        Checkpoints checkpoints, Optional<Session> session, Optional<Duration> sinceCrash) {
+    /** One that is not known to have crashed in that way. */
+    public Server(Phase phase, boolean ours, boolean silent, int port, Wiring wiring, Helpers helpers,
+            Checkpoints checkpoints, Optional<Session> session) {
+        this(phase, ours, silent, port, wiring, helpers, checkpoints, session, Optional.empty());
+    }
+
     /** How far it is. */
     public enum Phase {
         ABSENT,

@@ -44,6 +44,9 @@ public sealed interface Step {
     /** Launches the server with {@link Wiring#DETACHED}, without waiting for it. */
     record StartServer(boolean asStandby) implements Step {}
 
+    /** Launches a crashed primary again as a primary, with these settings, without waiting for its recovery. */
+    record RecoverServer(Wiring wiring) implements Step {}
+
     /** Gives the server other settings. */
     record Configure(Wiring wiring) implements Step {}
 
