@@ -17,6 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.quorate.config.postgres.SharedSettings;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.archive.ArchiveRecord;
@@ -34,7 +35,7 @@ import org.quorate.time.Moment;
  *
  * <p>The agent sends {@code call TOKEN ACTION INSTANCES FORMER_PASSWORD [CANDIDATE]}. The current password and two
  * attributes precede that as {@code password TEXT}, {@code settings TEXT} and {@code rules TEXT}, which a supervisor of
- * release 0.4.0 ignores. The supervisor replies with
+ * release 0.4.0 ignores. So does {@code allowed NODE...}. The supervisor replies with
  * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
  * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
  * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD}, {@code archive RECORD} and
@@ -42,7 +43,7 @@ import org.quorate.time.Moment;
  */
 final class AgentLink {
     private static final String CALL = "call ";
-    private static final List<String> VALUES = List.of("password", "settings", "rules");
+    private static final List<String> VALUES = List.of("password", "settings", "rules", "allowed");
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     private final String resource;
@@ -93,8 +94,9 @@ final class AgentLink {
         send("begin " + words[1]);
         var passwords = Optional.ofNullable(values.get("password")).filter(_ -> !words[4].equals("-"))
                 .map(current -> Map.of(Password.FORMER, words[4], Password.CURRENT, current)).orElse(Map.of());
+        var allowed = Stream.of(values.getOrDefault("allowed", "").split(" ")).filter(node -> !node.isEmpty()).toList();
         return Optional.of(new Request(new Call(Call.Action.valueOf(words[2]), words.length > 5 ? words[5].strip() : "",
-                Integer.parseInt(words[3]), Clock.MONOTONIC.now()), passwords,
+                Integer.parseInt(words[3]), Clock.MONOTONIC.now(), allowed), passwords,
                 SharedSettings.parse(values.getOrDefault("settings", ""), values.getOrDefault("rules", ""))));
     }
 

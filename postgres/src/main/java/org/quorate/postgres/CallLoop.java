@@ -303,6 +303,8 @@ final class CallLoop {
             case Step.CreateSlot(var name) -> server.createSlot(name);
             case Step.AdvanceSlot(var name, long position) -> server.advanceSlot(name, position);
             case Step.DropSlot(var name) -> server.dropSlot(name);
+            case Step.GiveUpSlot(var name) -> server.giveUpSlot(name);
+            case Step.BoundSlots(long bytes) -> server.boundSlots(bytes);
             case Step.RememberSlots(var names) -> directory.rememberSlots(names);
             case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record, facts.data()));
             case Step.StartClone start -> jobs.clone(start);

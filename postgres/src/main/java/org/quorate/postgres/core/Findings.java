@@ -90,7 +90,7 @@ final class Findings {
     /** The same for one with these troubles. */
     static Round withdraw(Round round, List<Trouble> troubles) {
         return round.put(Attribute.FINDINGS, String.join(" ", Trouble.words(troubles, false)))
-                .put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "")
+                .put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "").put(Attribute.ROOM, "")
                 .put(Attribute.TRIALS, "").put(Attribute.PORT, "");
     }
 

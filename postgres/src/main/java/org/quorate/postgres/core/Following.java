@@ -96,7 +96,7 @@ final class Following {
         if (round.view().value(round.self(), Attribute.LAG).isEmpty() && troubles.isEmpty()) {
             round.note("catching up with " + round.record().primary());
         }
-        round.upkeep().filter(_ -> !Trouble.reaches(troubles, Trouble.Grade.STALLED))
+        round.upkeep().filter(_ -> !Trouble.reaches(troubles, Trouble.Grade.STALLED) || Room.isUsedUp(round))
                 .ifPresent(upkeep -> Slots.tendReplica(round, upkeep));
         return round.succeed();
     }

@@ -66,6 +66,8 @@ final class Primary {
             // On a stalled disk, the supervisor's own writes would hang too.
             if (round.call.isCheck() && commits.trouble().isEmpty()) {
                 keepUp(round);
+            } else if (round.call.isCheck() && Room.isUsedUp(round)) {
+                Slots.tendPrimary(round, round.upkeep().orElseThrow());
             }
         } else if (round.facts.view().isPresent()) {
             String note = "is writable, but its data does not match the cluster's record";
@@ -144,7 +146,7 @@ final class Primary {
     }
 
     /** As {@code pg_size_pretty} writes it. */
-    private static String size(long bytes) {
+    static String size(long bytes) {
         var units = List.of("bytes", "kB", "MB", "GB", "TB");
         int unit = 0;
         while (unit < units.size() - 1 && bytes >= 10 * Math.pow(1024, unit + 1)) {

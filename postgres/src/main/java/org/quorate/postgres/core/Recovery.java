@@ -120,7 +120,8 @@ final class Recovery {
             return Optional.of("its disk is full");
         }
         long walBytes = inventory.walEnd() - round.data().control().redo();
-        return Optional.of("it has " + (walBytes >> 20) + " MB of WAL to replay").filter(_ -> walBytes > MOST_WAL_BYTES);
+        return Optional.of("it has " + (walBytes >> 20) + " MB of WAL to replay")
+                .filter(_ -> walBytes > MOST_WAL_BYTES);
     }
 
     private static boolean isAsItRan(Round round) {

@@ -53,27 +53,45 @@ final class Slots {
 
     static void tendPrimary(Round round, Upkeep upkeep) {
         var view = round.view();
-        var others = view.nodes().stream().filter(node -> !node.equals(round.self())).toList();
+        var others = hosts(round).stream().filter(node -> !node.equals(round.self())).toList();
+        var room = Room.of(round);
+        long archived = view.archive().timeline() == round.data().timeline() ? view.archive().position() : 0;
         var forArchive = upkeep.archiver().mode() == Archiver.Mode.ON ? List.of(ARCHIVE) : List.<String>of();
         var kept = new ArrayList<Slot>();
         for (var slot : upkeep.slots()) {
             if (slot.name().startsWith(PREFIX) && !slot.active()
                     && (slot.lost() || !namesOf(others).contains(slot.name()) && !forArchive.contains(slot.name()))) {
                 round.then(new Step.DropSlot(slot.name()));
+            } else if (isOwn(slot) && room.filter(one -> one.isOutgrownBy(slot)).isPresent()
+                    // The archiver keeps that WAL here anyway, and each replica decides about its own copy.
+                    && !(slot.name().equals(ARCHIVE) && archived > 0)) {
+                giveUp(round, slot);
             } else {
                 kept.add(slot);
             }
         }
+        room.ifPresent(Room::tend);
         round.put(Attribute.SLOTS, list(round, kept));
         remember(round, kept.stream().map(Slot::name));
-        long archived = view.archive().position();
-        kept.stream().filter(slot -> slot.name().equals(ARCHIVE) && slot.restart() < archived
-                        && view.archive().timeline() == round.data().timeline())
+        kept.stream().filter(slot -> slot.name().equals(ARCHIVE) && slot.restart() < archived)
                 .forEach(_ -> round.then(new Step.AdvanceSlot(ARCHIVE, archived)));
         Stream.concat(others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)).map(Slots::nameOf),
                         forArchive.stream())
                 .filter(name -> kept.stream().noneMatch(slot -> slot.name().equals(name)))
                 .forEach(name -> round.then(new Step.CreateSlot(name)));
+    }
+
+    /** The nodes that may run an instance. While the service has all of its instances, a spare node may not. */
+    private static List<String> hosts(Round round) {
+        var allowed = round.view().nodes().stream()
+                .filter(node -> round.call.allowed().isEmpty() || round.call.allowed().contains(node)).toList();
+        var running = allowed.stream().filter(node -> !round.view().state(node).equals(NodeState.ABSENT)).toList();
+        return running.size() >= round.call.instances() ? running : allowed;
+    }
+
+    private static void giveUp(Round round, Slot slot) {
+        round.then(new Step.GiveUpSlot(slot.name())).warn("gave up the slot " + slot.name() + ", because its "
+                + Primary.size(round.facts.inventory().heldBytes(slot)) + " of WAL were about to fill a disk");
     }
 
     /** It begins with a slot for the primary itself, whose rewind will need the WAL since its last checkpoint. */
@@ -136,8 +154,13 @@ final class Slots {
 
     /** A slot that somebody has created on the replica itself is left alone. */
     static void tendReplica(Round round, Upkeep upkeep) {
+        var room = Room.of(round);
+        var outgrown = upkeep.slots().stream()
+                .filter(slot -> isOwn(slot) && room.filter(one -> one.isOutgrownBy(slot)).isPresent()).toList();
+        outgrown.forEach(slot -> giveUp(round, slot));
+        room.ifPresent(Room::tend);
         var wanted = published(round);
-        if (wanted.isEmpty()) {
+        if (wanted.isEmpty() || !outgrown.isEmpty()) {
             return;
         }
         wanted.remove(nameOf(round.self()));

@@ -54,6 +54,7 @@ record Trouble(Grade grade, String text, boolean impossible) {
             refusal(round.view())
                     .ifPresent(why -> all.add(new Trouble(primary ? Grade.ATTENTION : Grade.SWITCHOVER, why)));
         }
+        Room.of(round).flatMap(Room::trouble).ifPresent(all::add);
         new RolePorts(round.view()).trouble(trials.ports(), primary).ifPresent(all::add);
         if (!primary && !round.options.rulesOut(round.self())) {
             Slots.uncopied(round).ifPresent(slot -> all.add(new Trouble(Grade.SWITCHOVER,

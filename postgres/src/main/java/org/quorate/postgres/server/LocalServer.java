@@ -361,6 +361,19 @@ public final class LocalServer {
         sessions.give(queries -> queries.call("pg_drop_replication_slot", Sql.literal(name)));
     }
 
+    /** Drops a slot, even if it is in use. */
+    public void giveUpSlot(String name) throws IOException {
+        sessions.give(queries -> queries.giveUpSlot(name));
+    }
+
+    /** Bounds the WAL that slots may keep, unless the administrator has done that. */
+    public void boundSlots(long bytes) throws IOException {
+        sessions.forgetUpkeep();
+        if (config.bound(bytes)) {
+            reload();
+        }
+    }
+
     /** A valid configuration file with the administrator's {@code restore_command}, if there is one. */
     public Optional<Path> archiveConfig() throws IOException {
         guard.beforeReload(directory.version());

@@ -1,11 +1,13 @@
 package org.quorate.postgres.server;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.quorate.postgres.core.archive.Archiver;
 import org.quorate.postgres.core.fact.Session;
@@ -49,6 +51,16 @@ record Queries(Sql sql, int version) {
                 upper(current_setting('archive_mode')), concat(last_archived_wal),
                 case when last_failed_time > coalesce(last_archived_time, '-infinity') then last_failed_wal else '' end
             from pg_settings, pg_stat_archiver where name = 'synchronous_commit'""";
+    /** It reads only the names in pg_wal, which a stalled disk does not hold up. */
+    private static final String RETENTION = """
+            select (select count(*) from pg_ls_dir('pg_wal') file where length(file) = 24),
+                pg_size_bytes(current_setting('wal_segment_size')), max(pg_size_bytes(setting)), bool_or(applied)
+            from pg_file_settings where name = 'max_slot_wal_keep_size'
+                and sourcefile ~ '/quorate-postgres/[^/]+/work/base[.]conf$'""";
+    /** A replica connects again at once, so its slot is free only for a moment. */
+    private static final int DROP_ATTEMPTS = 200;
+    private static final Duration DROP_PAUSE = Duration.ofMillis(2);
+    private static final String OBJECT_IN_USE = "55006";
     /** The functions that pg_rewind calls. */
     private static final List<String> FUNCTIONS = List.of("pg_ls_dir(text, boolean, boolean)",
             "pg_stat_file(text, boolean)", "pg_read_binary_file(text)",
@@ -107,10 +119,13 @@ record Queries(Sql sql, int version) {
         String below = limits.entrySet().stream().map(limit -> " or current_setting('" + limit.getKey() + "')::int < "
                 + limit.getValue()).collect(Collectors.joining());
         var slots = slots();
+        var retention = sql.row(RETENTION, row -> new Upkeep.Retention(row.getLong(1) * row.getLong(2), row.getLong(2),
+                row.getLong(3), row.getBoolean(4)));
         return sql.row("select false" + below + WORK, row -> new Upkeep(slots, roleCurrent, files.common(),
                 files.mistake(), List.copyOf(files.running().keySet()), row.getBoolean(1), row.getBoolean(2),
                 row.getBoolean(3),
-                new Archiver(Archiver.Mode.valueOf(row.getString(4)), row.getString(5), row.getString(6))));
+                new Archiver(Archiver.Mode.valueOf(row.getString(4)), row.getString(5), row.getString(6))))
+                .with(retention);
     }
 
     private List<Upkeep.Slot> slots() throws SQLException {
@@ -120,6 +135,22 @@ record Queries(Sql sql, int version) {
                 + " else 'LOGICAL' end, active, restart_lsn - '0/0', " + lost
                 + " from pg_replication_slots where not temporary order by 1", row -> new Upkeep.Slot(row.getString(1),
                         Upkeep.Kind.valueOf(row.getString(2)), row.getBoolean(3), row.getLong(4), row.getBoolean(5)));
+    }
+
+    void giveUpSlot(String name) throws SQLException {
+        for (int attempt = 1;; attempt++) {
+            try {
+                call("pg_drop_replication_slot", Sql.literal(name));
+                return;
+            } catch (SQLException failure) {
+                if (!OBJECT_IN_USE.equals(failure.getSQLState()) || attempt == DROP_ATTEMPTS) {
+                    throw failure;
+                }
+                sql.run("select pg_terminate_backend(active_pid) from pg_replication_slots where slot_name = "
+                        + Sql.literal(name));
+                LockSupport.parkNanos(DROP_PAUSE.toNanos());
+            }
+        }
     }
 
     /** When the session last read the configuration files. */

@@ -16,7 +16,9 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Upkeep;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
@@ -37,6 +39,8 @@ final class ServerConfig {
     /** A shutdown waits this long for a replica that hangs. A physical WAL sender ignores the settings of its role. */
     private static final String SENDER_TIMEOUT = "options=--wal_sender_timeout=15s ";
     private static final Pattern STANDBYS = Pattern.compile("(?m)^synchronous_standby_names = '(.*)'$");
+    private static final Pattern BOUND = Pattern.compile("(?m)^max_slot_wal_keep_size = ([0-9]{1,10})MB$");
+    private static final long MOST_KEPT_MEGABYTES = 1024;
 
     private final Resource resource;
     private final Programs programs;
@@ -111,19 +115,34 @@ final class ServerConfig {
         return command(version, entry(), settings.stream().flatMap(setting -> Stream.of("-c", setting)));
     }
 
-    /**
-     * Writes the defaults that the administrator's settings leave room for, and returns whether they have changed.
-     * Slots may take half of the room that was left at the start.
-     */
+    /** Writes the defaults that the administrator's settings leave room for, and returns whether they have changed. */
     boolean writeBase(Map<String, String> own) throws IOException {
-        String bound = TextFiles.read(base).lines().findFirst().orElseGet(() -> "max_slot_wal_keep_size = "
-                + Math.min(resource.data().resolve("pg_wal").toFile().getUsableSpace() >> 21, Integer.MAX_VALUE)
-                + "MB");
-        return TextFiles.update(base, bound + "\n"
-                + ConfigSources.include(sources.chosen())
+        var bound = BOUND.matcher(TextFiles.read(base));
+        long bytes = bound.find() ? Long.parseLong(bound.group(1)) << 20 : Upkeep.Retention.boundFor(roomForWal());
+        return TextFiles.update(base, boundLine(bytes) + "\n" + ConfigSources.include(sources.chosen())
                 + (own.getOrDefault("listen_addresses", "localhost").equals("localhost") ? "listen_addresses = '*'\n"
                         : "")
-                + (own.getOrDefault("wal_keep_size", "0").matches("0\\D*") ? "wal_keep_size = 1GB\n" : ""));
+                + (own.getOrDefault("wal_keep_size", "0").matches("0\\D*") ? keepLine(bytes) + "\n" : ""));
+    }
+
+    private long roomForWal() throws IOException {
+        var wal = resource.data().resolve("pg_wal");
+        return wal.toFile().getUsableSpace() + TextFiles.names(wal).stream().filter(WalFiles::isSegment)
+                .mapToLong(name -> wal.resolve(name).toFile().length()).sum();
+    }
+
+    /** Changes the defaults that follow the room, and returns whether the server must read its files again. */
+    boolean bound(long bytes) throws IOException {
+        return TextFiles.update(base, BOUND.matcher(TextFiles.read(base)).replaceFirst(boundLine(bytes))
+                .replaceFirst("(?m)^wal_keep_size = .*$", keepLine(bytes)));
+    }
+
+    private static String boundLine(long bytes) {
+        return "max_slot_wal_keep_size = " + Math.min(bytes >> 20, Integer.MAX_VALUE) + "MB";
+    }
+
+    private static String keepLine(long boundBytes) {
+        return "wal_keep_size = " + Math.min(boundBytes / 3 >> 20, MOST_KEPT_MEGABYTES) + "MB";
     }
 
     private List<String> command(int version, Path config, Stream<String> more) throws IOException {

@@ -23,6 +23,7 @@ final class Disk {
     int checkpointTimeline = 1;
     /** The records that it has replayed at least. */
     int reached;
+    ModelRoom room = ModelRoom.at(Optional.empty());
     /** The node whose supervisor has last started a server on it. */
     String owner = "";
     /** Whether its tablespace is not mounted. */
@@ -33,6 +34,7 @@ final class Disk {
         var copy = new Disk();
         copy.wal = wal.map(Wal::snapshot);
         copy.mark = mark;
+        copy.room = room.copy();
         copy.flags.addAll(flags);
         copy.state = state;
         copy.checkpointTimeline = checkpointTimeline;
@@ -46,6 +48,7 @@ final class Disk {
         var copy = new Disk();
         copy.wal = wal.map(Wal::copy);
         copy.mark = mark;
+        copy.room = ModelRoom.at(copy.wal);
         copy.flags.addAll(List.of(Data.Flag.BACKUP, Data.Flag.STANDBY_SIGNAL));
         copy.state = Control.State.ARCHIVE_RECOVERY;
         copy.checkpointTimeline = wal.orElseThrow().timeline();
@@ -60,18 +63,19 @@ final class Disk {
         mark = Mark.parse(next.text());
     }
 
-    Data observe(int timeline, boolean readsWal) {
+    Data observe(int timeline, long freeBytes, long totalBytes, boolean readsWal) {
         if (wal.isEmpty() || staged.isPresent()) {
             return Data.of(staged.isPresent() ? Data.Content.CLONE : Data.Content.EMPTY, List.copyOf(flags));
         }
         var log = wal.get();
         long end = state == Control.State.SHUT_DOWN ? log.end() : log.endOf(reached);
+        var part = new Inventory.Part(Inventory.Kind.WAL, "pg_wal", Inventory.Condition.WHOLE, freeBytes, totalBytes);
         var tablespace = new Inventory.Part(Inventory.Kind.TABLESPACE, "space",
                 lacksPart ? Inventory.Condition.MISSING : Inventory.Condition.WHOLE, 1L << 40, 1L << 40);
         boolean restoring = flags.contains(Data.Flag.BACKUP) || flags.contains(Data.Flag.REWINDING);
-        return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, 0, end), mark,
+        return new Data(Data.Content.DATABASE, new Control(SYSTEM, 15, state, checkpointTimeline, room.redo, end), mark,
                 List.copyOf(flags), log.timeline(), log.forks(timeline),
-                log.forks(log.timeline()).getOrDefault(timeline, 0L), List.of(),
-                new Inventory.OnDisk(List.of(tablespace), readsWal && !restoring ? log.endOfFiles() : 0, owner));
+                log.forks(log.timeline()).getOrDefault(timeline, 0L), room.remembered,
+                new Inventory.OnDisk(List.of(part, tablespace), readsWal && !restoring ? log.endOfFiles() : 0, owner));
     }
 }

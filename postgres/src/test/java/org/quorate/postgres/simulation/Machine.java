@@ -37,6 +37,9 @@ final class Machine {
     boolean cutOff;
     /** Whether its supervisor cannot log in. */
     boolean lockedOut;
+    final long capacityBytes;
+    /** What other files than the WAL take of that. */
+    long otherBytes;
 
     private final World world;
     private final Deque<Step> steps = new ArrayDeque<>();
@@ -60,7 +63,12 @@ final class Machine {
     Machine(World world, String name) {
         this.world = world;
         this.name = name;
+        capacityBytes = (400L + world.random.nextInt(200)) << 20;
         core = new Instance(world.options);
+    }
+
+    long freeBytes() {
+        return Math.max(0, capacityBytes - otherBytes - disk.wal.map(disk.room::usedBytes).orElse(0L));
     }
 
     boolean isBusy() {
@@ -71,7 +79,8 @@ final class Machine {
         if (action != Call.Action.STATUS && action != Call.Action.CHANGED) {
             world.trace(name + " " + action + " " + candidate);
         }
-        call = Optional.of(new Call(action, candidate, world.machines.size(), world.now));
+        var allowed = world.housekeeper.allowed();
+        call = Optional.of(new Call(action, candidate, allowed.size(), world.now, allowed));
         caller = then;
         core.begin(call.get());
         steps.clear();
@@ -159,7 +168,7 @@ final class Machine {
     }
 
     private Facts observe() {
-        var data = disk.observe(view.orElseThrow().record().timeline(),
+        var data = disk.observe(view.orElseThrow().record().timeline(), freeBytes(), capacityBytes,
                 server.isEmpty() || !view.get().hasPrimary() && view.get().record().primary().equals(name));
         return new Facts(view, data, server.map(running -> new Server(running.phase,
                 ours && !running.startedByHand, running.frozen, 5432,
@@ -177,6 +186,7 @@ final class Machine {
     private boolean take(Step step) {
         boolean routine = step instanceof Step.Await || step instanceof Step.Answer(_, String why) && why.isEmpty()
                 || step instanceof Step.CreateSlot || step instanceof Step.RememberSlots
+                || step instanceof Step.AdvanceSlot
                 || step instanceof Step.Put(var value) && value.attribute() == Attribute.LAG;
         if (!routine) {
             world.trace("    " + name + " " + step);
@@ -256,8 +266,16 @@ final class Machine {
             case Step.EndJob() -> job = Job.NONE;
             case Step.Await(boolean cluster) -> view = cluster ? Optional.of(world.view(name)) : view;
             case Step.Answer answer -> end(answer.result());
-            case Step.Say _, Step.EnsureRole _, Step.CreateSlot _, Step.AdvanceSlot _, Step.DropSlot _,
-                    Step.RememberSlots _, Step.EndForeignSenders _ -> { }
+            case Step.CreateSlot(var slot) -> disk.room.create(slot);
+            case Step.AdvanceSlot(var slot, long position) -> disk.room.advance(slot, position);
+            case Step.DropSlot(var slot) -> disk.room.slots.remove(slot);
+            case Step.GiveUpSlot(var slot) -> {
+                World.require(slot.startsWith("quorate_"), name + " gives up a slot of the user");
+                disk.room.slots.remove(slot);
+            }
+            case Step.BoundSlots(long bytes) -> disk.room.bound = bytes;
+            case Step.RememberSlots(var slots) -> disk.room.remembered = slots;
+            case Step.Say _, Step.EnsureRole _, Step.EndForeignSenders _ -> { }
             case Step.StoreArchive _, Step.MarkWal _, Step.FetchWal _, Step.PutAside _, Step.CompareWithArchive _ ->
                     throw new AssertionError("this model has no archive");
         }
@@ -287,6 +305,7 @@ final class Machine {
             disk.flags.remove(Data.Flag.STANDBY_SIGNAL);
         }
         server = Optional.of(new ModelServer(world, this, asStandby));
+        disk.room.bound = freeBytes() / 2;
         child = server;
         crashedAt = Optional.empty();
         ours = true;

@@ -100,8 +100,10 @@ final class ModelManager {
     }
 
     private void decide() {
-        var broken = world.machines.stream().filter(failed::contains).findFirst();
-        var idle = world.machines.stream().filter(machine -> machine.on && !started.contains(machine)).toList();
+        var broken = world.machines.stream().filter(machine -> failed.contains(machine)
+                || started.contains(machine) && !world.housekeeper.allows(machine)).findFirst();
+        var idle = world.machines.stream().filter(machine -> machine.on && !started.contains(machine)
+                && world.housekeeper.allows(machine)).toList();
         if (broken.isPresent()) {
             stop(broken.get());
         } else if (!idle.isEmpty() && world.chance(0.03)) {

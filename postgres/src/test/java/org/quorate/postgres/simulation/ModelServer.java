@@ -131,11 +131,33 @@ final class ModelServer {
             return;
         }
         machine.disk.reached = replayed;
+        restartPoint();
         if (promoting && replayed == wal.entries.size()) {
             promote();
         } else {
             receive();
         }
+    }
+
+    /** A standby can make one only at a checkpoint of its primary that it has replayed. */
+    private void restartPoint() {
+        var room = machine.disk.room;
+        boolean asked = checkpointsDue > 0 && world.chance(0.2);
+        link.map(one -> one.source.machine.disk.room.redo).filter(redo -> redo > room.redo
+                        && redo <= wal.endOf(replayed) && (asked || room.needsCheckpoint(wal.end())))
+                .ifPresent(redo -> room.checkpoint(wal, redo));
+        if (asked) {
+            checkpointsDue = 0;
+            checkpoints = Server.Checkpoints.DONE;
+        }
+    }
+
+    private boolean hasSlotOn(ModelServer source) {
+        return slot().isEmpty() || source.machine.disk.room.slots.containsKey(slot());
+    }
+
+    private String slot() {
+        return wiring.upstream().map(Wiring.Upstream::slot).orElse("");
     }
 
     private void promote() {
@@ -167,7 +189,7 @@ final class ModelServer {
                 .filter(source -> source.phase == Phase.PRIMARY || source.phase == Phase.STANDBY
                         && !upstream.mustBePrimary()));
         // PostgreSQL looks at its receiver only when the replay needs more WAL.
-        link = link.filter(one -> one.source.isRunning() && !machine.cutOff
+        link = link.filter(one -> one.source.isRunning() && !machine.cutOff && hasSlotOn(one.source)
                 && (!idle || wanted.equals(Optional.of(one.source))));
         if (link.isEmpty() && idle && wiring.upstream().isPresent()) {
             received = wal.end();
@@ -182,7 +204,7 @@ final class ModelServer {
 
     private void connect(ModelServer source) {
         source.wal.histories.tailMap(wal.timeline() + 1).forEach(wal.histories::putIfAbsent);
-        if (wal.seemsPrefixOf(source.wal) && wal.end() >= source.wal.oldest) {
+        if (wal.seemsPrefixOf(source.wal) && wal.end() >= source.wal.oldest && hasSlotOn(source)) {
             World.require(wal.agreesWith(source.wal, wal.end()), machine.name + " follows another history");
             link = Optional.of(new Link(source));
         }
@@ -201,6 +223,7 @@ final class ModelServer {
         }
         received = wal.end() + wal.partial;
         from.flushed = received;
+        from.source.machine.disk.room.advance(slot(), received);
     }
 
     void stopReceiver() {
@@ -213,7 +236,11 @@ final class ModelServer {
     }
 
     private void serve() {
+        if (machine.disk.room.needsCheckpoint(wal.end())) {
+            machine.disk.room.checkpoint(wal, wal.end());
+        }
         if (checkpointsDue > 0 && world.chance(0.2)) {
+            machine.disk.room.checkpoint(wal, wal.end());
             machine.disk.checkpointTimeline = wal.timeline();
             if (--checkpointsDue == 0) {
                 checkpoints = Server.Checkpoints.DONE;
@@ -275,8 +302,10 @@ final class ModelServer {
     }
 
     Optional<Session> session(boolean check) {
-        var upkeep = Optional.of(new Upkeep(List.of(), true, new TreeMap<>(), "", List.of(), false, true, false,
-                        Archiver.OFF))
+        var room = machine.disk.room;
+        var upkeep = Optional.of(new Upkeep(room.slots(name -> standbys().anyMatch(one -> one.slot().equals(name))),
+                        true, new TreeMap<>(), "", List.of(), false, true, false, Archiver.OFF)
+                .with(room.retention(wal)))
                 .filter(_ -> check);
         if (frozen || machine.lockedOut || phase != Phase.PRIMARY && phase != Phase.STANDBY) {
             return Optional.empty();

@@ -7,6 +7,9 @@ import java.util.TreeMap;
 
 /** The WAL in a data directory, with the histories of the timelines that it knows. */
 final class Wal {
+    /** Large, so that a run writes enough to fill a disk. */
+    private static final long RECORD_BYTES = 1 << 19;
+
     final List<Entry> entries = new ArrayList<>();
     /** By timeline, where it leaves each of its ancestors. */
     final SortedMap<Integer, SortedMap<Integer, Long>> histories = new TreeMap<>();
@@ -58,7 +61,7 @@ final class Wal {
     }
 
     Entry append(long id, int timeline) {
-        entries.add(new Entry(id, timeline, end() + partial + 10));
+        entries.add(new Entry(id, timeline, end() + partial + RECORD_BYTES));
         partial = 0;
         return entries.getLast();
     }

@@ -36,6 +36,7 @@ final class World {
     private final ModelManager manager = new ModelManager(this);
     final Administrator administrator = new Administrator(this, manager);
     private final SnapshotDba dba = new SnapshotDba(this, manager);
+    final Housekeeper housekeeper = new Housekeeper(this);
     private final Deque<String> trace = new ArrayDeque<>();
     private final List<Wal.Entry> acknowledged = new ArrayList<>();
     /** The members whose data an administrator has replaced behind the record's back. */
@@ -81,6 +82,10 @@ final class World {
                 tick();
             }
             calm();
+            if (chance(0.4)) {
+                housekeeper.neglect(manager.holder.orElseThrow(), this::tick);
+                calm();
+            }
             dba.work();
             return new Totals(acknowledged.size(), promotions, recoveries);
         } catch (AssertionError | RuntimeException failure) {
@@ -105,6 +110,7 @@ final class World {
     /** Ends the faults, and waits until the cluster is well. Its members must then be fit to take over. */
     void calm() {
         stormy = false;
+        housekeeper.undoAll();
         for (var machine : machines) {
             machine.on = true;
             machine.cutOff = false;
@@ -133,7 +139,7 @@ final class World {
             if (machine.on) {
                 machine.tick();
             } else {
-                machine.on = chance(0.005);
+                machine.on = !housekeeper.keepsOff(machine) && chance(0.005);
             }
         }
     }
@@ -142,6 +148,10 @@ final class World {
         if (chance(0.15)) {
             trace("FAULT: a backend of the primary crashes");
             manager.holder.ifPresent(Machine::crashBackend);
+            return;
+        }
+        if (chance(0.05)) {
+            housekeeper.strike(machine);
             return;
         }
         int fault = random.nextInt(17);

@@ -52,7 +52,8 @@ class PostgresRecoveryTest extends OnPostgresNodes {
         assertThat(a.sql("insert into t values (2)", 1).status()).isEqualTo(KILLED_WHILE_WAITING);
         cluster.sh("kill -s CONT " + receiver);
         a.sql("insert into t values (3)");
-        assertThat(a.sql("select data from pg_logical_slot_get_changes('consumer', null, null)")).contains("]:1", "]:3");
+        assertThat(a.sql("select data from pg_logical_slot_get_changes('consumer', null, null)"))
+                .contains("]:1", "]:3");
         assertThat(a.sql("select pg_walfile_name(pg_current_wal_lsn())")).startsWith("00000001");
         assertThat(a.data.resolve("standby.signal")).exists();
         a.supervisor().destroyForcibly();

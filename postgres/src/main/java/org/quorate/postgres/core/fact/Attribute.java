@@ -16,6 +16,8 @@ public enum Attribute {
     FINDINGS("findings-", ""),
     /** The primary's replication slots. */
     SLOTS("postgres-", "-slots"),
+    /** The bytes that the node's WAL may take: what it takes now, and what is free beside it. */
+    ROOM("postgres-", "-room"),
     /** A digest of each setting in the node's configuration files. */
     SETTINGS("postgres-", "-settings"),
     /** The password that the node's server accepts, by its name, and then the node's addresses. */

@@ -1,6 +1,7 @@
 package org.quorate.postgres.core.fact;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.postgres.core.archive.Archiver;
 
@@ -18,7 +19,7 @@ import org.quorate.postgres.core.archive.Archiver;
  */
 public record Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, String> files, String mistake,
         List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal, Archiver archiver,
-        List<String> unlogged) {
+        List<String> unlogged, Optional<Retention> retention) {
     public Upkeep {
         slots = List.copyOf(slots);
         pendingRestart = List.copyOf(pendingRestart);
@@ -30,19 +31,42 @@ public record Upkeep(List<Slot> slots, boolean roleCurrent, SortedMap<String, St
             List<String> pendingRestart, boolean belowLimits, boolean commitsWait, boolean awaitsWal,
             Archiver archiver) {
         this(slots, roleCurrent, files, mistake, pendingRestart, belowLimits, commitsWait, awaitsWal, archiver,
-                List.of());
+                List.of(), Optional.empty());
     }
 
     /** This with these unlogged tables. */
     public Upkeep withUnlogged(List<String> tables) {
         return new Upkeep(slots, roleCurrent, files, mistake, pendingRestart, belowLimits, commitsWait, awaitsWal,
-                archiver, tables);
+                archiver, tables, retention);
+    }
+
+    /** This with these facts about the WAL that is kept. */
+    public Upkeep with(Retention kept) {
+        return new Upkeep(slots, roleCurrent, files, mistake, pendingRestart, belowLimits, commitsWait, awaitsWal,
+                archiver, unlogged, Optional.of(kept));
     }
 
     /** The same for a server that can be given a valid copy of its files. */
     public Upkeep withoutMistake() {
         return new Upkeep(slots, roleCurrent, files, "", pendingRestart, belowLimits, commitsWait, awaitsWal, archiver,
-                unlogged);
+                unlogged, retention);
+    }
+
+    /**
+     * The WAL that the server keeps.
+     *
+     * @param walBytes     the size of all segments in pg_wal, with those that wait to be used again
+     * @param boundBytes   the cluster's value for {@code max_slot_wal_keep_size}
+     * @param boundApplies false if the administrator has set another
+     */
+    public record Retention(long walBytes, long segmentBytes, long boundBytes, boolean boundApplies) {
+        /** The copy of a healthy slot may be this far behind. */
+        public static final long HARMLESS_BYTES = 32L << 20;
+
+        /** The cluster's bound for a server whose WAL has this much room. */
+        public static long boundFor(long roomBytes) {
+            return Math.max(roomBytes / 3 * 2, HARMLESS_BYTES);
+        }
     }
 
     /**

@@ -83,6 +83,12 @@ public sealed interface Step {
     /** Drops a slot that is not in use. */
     record DropSlot(String name) implements Step {}
 
+    /** Drops a slot that holds too much WAL, after ending the sender that uses it. */
+    record GiveUpSlot(String name) implements Step {}
+
+    /** Sets the cluster's default of {@code max_slot_wal_keep_size}, and that of {@code wal_keep_size} within it. */
+    record BoundSlots(long bytes) implements Step {}
+
     /** Replaces {@link Data#slots}. */
     record RememberSlots(List<String> names) implements Step {}
 

@@ -36,6 +36,7 @@ public final class PlanVariables {
         var variables = new LinkedHashMap<String, String>();
         variables.put(META + "clone", Integer.toString(index(self)));
         variables.put(META + "clone_max", Integer.toString(count()));
+        variables.put(META + "allowed_uname", list(nodes, configuration::nameOf));
         variables.put(META + "clone_node_max", "1");
         variables.put(META + "globally_unique", "false");
         variables.put(META + "notify", "true");
