@@ -38,9 +38,10 @@ public final class CopyJobs {
             select pg_tablespace_location(oid) from pg_tablespace where pg_tablespace_location(oid) like '/%'""";
     /** A file that the primary has removed since shows nothing, and neither does a primary on another timeline. */
     private static final String COMPARISON = """
-            select left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) = left('%1$s', 8)
+            select (left(pg_walfile_name(pg_current_wal_flush_lsn()), 8) = left('%1$s', 8)
                 and (pg_current_wal_flush_lsn() - '0/0' <= %2$s
-                    or encode(pg_read_binary_file('pg_wal/%1$s', %3$s, length('%4$s') / 2, true), 'hex') <> '%4$s');
+                    or encode(pg_read_binary_file('pg_wal/%1$s', %3$s, length('%4$s') / 2, true), 'hex') <> '%4$s'))
+                is true;
             """;
     private static final String RESERVATION = """
             select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = '%1$s';
