@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP_USER;
 import static org.quorate.api.rgmanager.ServiceResult.FAILURE;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
@@ -109,6 +110,25 @@ class FreshProbesTest {
 
         assertThat(owner()).as(cluster::story).isEqualTo(1);
         assertThat(cluster.starts()).as(cluster::story).noneMatch(start -> start.contains("script:app"));
+    }
+
+    /** The new manager has never seen the script fail, and the pair has no other standby to show that it can. */
+    @Test
+    void aRestartInAPairLooksAgainAtACopyThatANewManagerCannotJudge() {
+        cluster = new ServiceWorld(4, 2, central, "<service name='a'>" + APP + "</service>");
+        world = cluster.world;
+        cluster.pass(30);
+        int standby = 3 - owner();
+        cluster.startByHand(standby, "a", "script:app");
+        world.crashManager(world.node(standby));
+        world.startManager(world.node(standby));
+        cluster.pass(20);
+        world.calls.clear();
+
+        cluster.act(RESTART, "a", 0);
+        cluster.pass(30);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(standby);
     }
 
     @Test

@@ -77,6 +77,7 @@ final class ProbeRounds {
         /** The credences that those readings had when they were published. */
         private final SortedMap<ServiceName, List<Optional<Credence>>> published = new TreeMap<>();
         private final RoundReports others = new RoundReports();
+        private final RoundReports all = new RoundReports();
         /** Only moves forward. */
         private Stage stage = Stage.AWAITS_UPDATE;
         /** The number of this node's probes that have not ended. */
@@ -156,6 +157,7 @@ final class ProbeRounds {
         var round = open.get(report.round());
         if (round != null) {
             round.heard.put(from, report.last());
+            round.all.add(report);
             report.inactive().forEach(prober.credibility()::wasInactiveElsewhere);
             if (from != context.self() && round.stage != Stage.DONE) {
                 round.others.add(report);
@@ -222,8 +224,15 @@ final class ProbeRounds {
                 && context.online().stream().allMatch(node -> round.heard.getOrDefault(node, false))) {
             open.remove(number);
             context.startProbes().probed(round.request.services());
+            round.request.services().forEach(one -> context.startProbes().noteOpen(one, isOpen(round, one)));
             end(one -> one.request.equals(round.request));
         }
+    }
+
+    /** Whether a standby may have a copy of a script, which only a probe after the owner's stop can tell. */
+    private boolean isOpen(Round round, ServiceName service) {
+        return prober.scope(service, round.request.purpose()).unshared().anyMatch(use -> Credibility.isInQuestion(use)
+                && round.all.leavesOpen(use) && !prober.credibility().isAlwaysActive(use));
     }
 
     /** An owner first tells the identities that the others need for their own readings. */

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,8 +88,14 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
         if (use.role() == Role.REPLICA) {
             return includesRole();
         }
-        return includesOwn(service) || by.partsOf(use.path()).stream()
-                .noneMatch(part -> context.parts().isInUse(part, by));
+        return includesOwn(service) || isAmidRestart() && Credibility.isInQuestion(use)
+                || by.partsOf(use.path()).stream().noneMatch(part -> context.parts().isInUse(part, by));
+    }
+
+    /** A restart keeps its locks. If it waits for a round, only this node can show that a script's check can fail. */
+    private boolean isAmidRestart() {
+        return context.record(service).is(STOPPED) && context.startProbes().isInterrupted(service)
+                && context.startProbes().isAwaited(service);
     }
 
     /** An update stops a new instance before it starts it, so its role does not matter. */

@@ -66,6 +66,10 @@ record Reading(TreeNode use, String object, State state, int exitCode, String ou
 
     /** Equal for the same answer about the same object on any node. */
     String answer() {
+        return answer(state, object);
+    }
+
+    static String answer(State state, String object) {
         return state + " " + object;
     }
 

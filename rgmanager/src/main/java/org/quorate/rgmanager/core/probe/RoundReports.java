@@ -12,8 +12,9 @@ import org.quorate.rgmanager.core.agreement.GroupMessage.Probed;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.probe.Reading.State;
+import org.quorate.rgmanager.core.tree.TreeNode;
 
-/** The other members' readings in one round, by which this node judges its own. */
+/** The readings of some members in one round, by which this node judges its own. */
 final class RoundReports {
     /** The objects that a status check has found stopped on any of them. */
     private final SortedSet<String> inactive = new TreeSet<>();
@@ -57,6 +58,12 @@ final class RoundReports {
                 known.add(new Identity(text));
             }
         });
+    }
+
+    /** Whether a standby's check of a resource has passed, and no member's has shown that it can fail. */
+    boolean leavesOpen(TreeNode use) {
+        String object = Reading.objectOf(use);
+        return suspect.contains(Reading.answer(State.ACTIVE, object)) && !inactive.contains(object);
     }
 
     /** Lets these reports count for this node's readings of a service. */

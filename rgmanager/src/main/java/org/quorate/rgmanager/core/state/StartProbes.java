@@ -46,6 +46,8 @@ public final class StartProbes {
     private final SortedMap<ServiceName, Moment> stopping = new TreeMap<>();
     /** By service, until when a start ends an outage that the cluster's own stop has begun. */
     private final SortedMap<ServiceName, Moment> interrupted = new TreeMap<>();
+    /** The services whose last round has left open whether a standby runs one of their scripts. */
+    private final SortedSet<ServiceName> open = new TreeSet<>();
     /** The services for which this manager has yet to ask for a round; all are in {@link #awaited}. */
     private final SortedSet<ServiceName> wanted = new TreeSet<>();
     /** The services whose round this manager waits for. */
@@ -123,6 +125,15 @@ public final class StartProbes {
         services.forEach(service -> excuse(service, FRESH.plus(FRESH_PER_SERVICE.multipliedBy(services.size()))));
     }
 
+    /** Notes whether a round has left a possible copy open. Such a round does not count for the start after a stop. */
+    public void noteOpen(ServiceName service, boolean isOpen) {
+        if (isOpen) {
+            open.add(service);
+        } else {
+            open.remove(service);
+        }
+    }
+
     /** An order has a service probed before it stops it. That round counts for the start, even if it hangs. */
     public void probedForRestart(ServiceName service) {
         stopping.put(service, context.now().plus(SHORT_STOP));
@@ -140,14 +151,17 @@ public final class StartProbes {
             Stream.of(excused, stopping, interrupted).forEach(ends -> ends.remove(service));
             return;
         }
-        if (isFailover(before) || hasFaulted(before)) {
+        boolean failsOver = isFailover(before) || hasFaulted(before);
+        if (failsOver) {
             excuse(service, context.isUnit(service) ? ELECTION : SOON);
         }
         if (before.is(STARTED) && record.is(STOPPING) && lasts(excused, service)) {
             stopping.put(service, context.now().plus(SHORT_STOP));
         } else if (before.is(STOPPING, RECOVERABLE) && record.owner() == 0) {
             interrupted.put(service, context.now().plus(SOON));
-            if (lasts(stopping, service)) {
+            if (open.remove(service) && !failsOver) {
+                excused.remove(service);
+            } else if (lasts(stopping, service)) {
                 excuse(service, FRESH);
             }
             stopping.remove(service);
