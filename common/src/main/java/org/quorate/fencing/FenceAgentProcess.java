@@ -59,6 +59,11 @@ public final class FenceAgentProcess {
             return printed("Success: Powered OFF");
         }
 
+        /** Whether a reboot has left the node off. fence-agents call that a success, since the node is fenced. */
+        boolean missedPowerOn() {
+            return new String(output, StandardCharsets.UTF_8).contains("Timed out waiting to power ON");
+        }
+
         private boolean printed(String line) {
             return new String(output, StandardCharsets.UTF_8).lines().map(String::strip)
                     .anyMatch(line::equalsIgnoreCase);

@@ -75,15 +75,19 @@ public final class MethodRun {
      *
      * @param success whether the node is off
      * @param leftOff whether the method would have switched it on again, had it not been off already
-     * @param why     one line about a failure; empty after success
+     * @param why     one line about a failure; after a success, about a failure to switch the node on, or empty
      */
     public record Outcome(boolean success, boolean leftOff, String why) {
-        /** Explains {@link #leftOff} to the administrator, after the node's name. */
-        public static final String LEFT_OFF = "was off already and is not switched on, because it may only be"
+        private static final String LEFT_OFF = "was off already and is not switched on, because it may only be"
                 + " suspended; switch it on once it is sure to boot afresh and to reach all members";
 
         private static Outcome failed(String why) {
             return new Outcome(false, false, why);
+        }
+
+        /** Tells the administrator why a fenced node does not come back, to be read after its name. */
+        public Optional<String> warning() {
+            return leftOff ? Optional.of(LEFT_OFF) : Optional.of(why).filter(line -> success && !line.isEmpty());
         }
 
         /** For the fence domain, without passwords. */
@@ -180,7 +184,8 @@ public final class MethodRun {
         readMetadata();
         for (int index = 0; index < devices.size(); index++) {
             var agent = metadataOf(devices.get(index));
-            callOn(new Step(index, Optional.of(agent.isKnown() && !agent.canSwitch() ? "reboot" : "on")));
+            callOn(new Step(index, Optional.of(agent.isKnown() && !agent.canSwitch() ? "reboot" : "on")))
+                    .ifPresent(failure -> LOG.warn("{} {}", victim, failure));
         }
     }
 
@@ -195,9 +200,11 @@ public final class MethodRun {
         if (onlyIfOff && found.values().stream().anyMatch(state -> state != State.OFF)) {
             return Outcome.failed("its device no longer says that the node is off");
         }
+        clock.begin(found.values());
         ordered = List.copyOf(before.keySet());
         rebooting = hold ? List.of() : ordered;
         var later = new ArrayList<Step>();
+        var stillOff = new ArrayList<String>();
         for (var step : steps(later, hold)) {
             var device = devices.get(step.device());
             var end = call(step);
@@ -207,6 +214,9 @@ public final class MethodRun {
             }
             clock.cut(input(step), metadataOf(device), step.action().isEmpty() && actionOf(device).equals("reboot"),
                     found.getOrDefault(device.plug(), State.UNASKED), end);
+            if (end.missedPowerOn()) {
+                stillOff.add(notSwitchedOn(device, "the device did not say \"on\" in time"));
+            }
             if (end.hintsAtOff()) {
                 before.replace(device.plug(), State.UNKNOWN, State.OFF);
             } else if (end.cutThePower()) {
@@ -217,9 +227,9 @@ public final class MethodRun {
             }
         }
         if (!hold) {
-            switchOnAgain(later);
+            switchOnAgain(later, stillOff);
         }
-        return new Outcome(true, before.containsValue(State.OFF), "");
+        return new Outcome(true, before.containsValue(State.OFF), stillOff.stream().findFirst().orElse(""));
     }
 
     /** Fills {@link #before}, and returns the state of each plug that a decision of this run rests on. */
@@ -263,21 +273,23 @@ public final class MethodRun {
         return Switching.of(before.get(device.plug()), whole && actionOf(device).equals("reboot"));
     }
 
-    private void switchOnAgain(List<Step> steps) throws InterruptedException {
+    private void switchOnAgain(List<Step> steps, List<String> failures) throws InterruptedException {
         var twin = unstopped();
         for (var step : steps) {
             if (switching(devices.get(step.device())) != Switching.OFF_ONLY) {
-                twin.callOn(step);
+                twin.callOn(step).ifPresent(failures::add);
             }
         }
     }
 
-    private void callOn(Step step) throws InterruptedException {
+    /** Returns the line about a failure. */
+    private Optional<String> callOn(Step step) throws InterruptedException {
         var end = call(step);
-        if (!end.success()) {
-            LOG.warn("{} is off, but {} failed to switch it on: {}", victim, devices.get(step.device()).agent(),
-                    end.why());
-        }
+        return end.success() ? Optional.empty() : Optional.of(notSwitchedOn(devices.get(step.device()), end.why()));
+    }
+
+    private static String notSwitchedOn(FenceDevice device, String why) {
+        return "is off, but " + device.agent() + " failed to switch it on: " + why;
     }
 
     /** A twin that goes on after {@link #stop}, which may come just after the power has gone. */

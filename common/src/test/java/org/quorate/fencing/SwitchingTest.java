@@ -45,6 +45,8 @@ class SwitchingTest {
                 off:*dark*) echo "Success: Already OFF" ;;
                 reboot:slow) touch "$0.$plug"; exit 1 ;;
                 reboot:stuck) exit 1 ;;
+                reboot:*dead) echo "2027-01-04 03:00:00,000 ERROR: Timed out waiting to power ON" ;;
+                on:*dead) exit 1 ;;
                 off:held*) touch "$0.$plug" ;;
                 off:*hangs | reboot:hangs) touch "$0.$plug"; exec sleep 300 ;;
                 off:*cuts) touch "$0.$plug"; exec sh -c 'until [ -e "$0.go" ]; do sleep 0.05; done' "$0" ;;
@@ -84,6 +86,15 @@ class SwitchingTest {
     void switchesOnOnlyWhatWasOn(String configured, String done, boolean leftOff) throws Exception {
         assertThat(fence(configured)).isEqualTo(new MethodRun.Outcome(true, leftOff, ""));
         assertThat(folder.resolve("fence_x.calls")).hasContent(done + ", ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reboot dead", "off dead, on dead"})
+    void warnsOfANodeThatIsNotSwitchedOnAgain(String configured) throws Exception {
+        var outcome = fence(configured);
+
+        assertThat(outcome.success()).isTrue();
+        assertThat(outcome.warning()).get().asString().startsWith("is off, but fence_x failed to switch it on: ");
     }
 
     @ParameterizedTest(name = "{2}")
@@ -242,6 +253,8 @@ class SwitchingTest {
           reboot dark_booting   | true  | true       | the agent has cut the power after all
           reboot mute           | false | true       | only the drill knows that the node ran
           off dark              | false | false      | the agent had nothing to do
+          reboot dead           | false | false      | the agent has waited in vain for the power to return
+          reboot mute_dark_booting | false | true    | in a failure, the order may have waited for the network
         """)
     void timesOnlyTheSwitchingOfARunningNode(String configured, boolean timed, boolean inDrill, String because)
             throws Exception {

@@ -107,9 +107,7 @@ public final class MethodRuns implements Closeable {
                 if (outcome.success()) {
                     pending.forget(what.victim());
                 }
-                if (outcome.leftOff()) {
-                    LOG.warn("{} {}", what.victim(), MethodRun.Outcome.LEFT_OFF);
-                }
+                outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
                 if (outcome.success() && !outcome.leftOff()) {
                     run.took(false).filter(_ -> timed).ifPresent(took -> then.accept(new FenceEvent.MethodTimed(

@@ -85,9 +85,8 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
             var devices = node.methods().get(method).devices();
             var run = prepare(method, devices);
             var outcome = watch(run, devices, () -> run.fence(new HashSet<>()));
-            if (outcome.leftOff()) {
-                err.println(node.name() + " " + MethodRun.Outcome.LEFT_OFF);
-            } else if (outcome.success()) {
+            outcome.warning().ifPresent(warning -> err.println(node.name() + " " + warning));
+            if (outcome.success() && !outcome.leftOff()) {
                 hit.accept(new Hit(method, run));
             }
             if (outcome.success()) {
