@@ -65,11 +65,8 @@ class DeviceChecksTest {
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
     }
 
-    @Test
-    void aCheckResumesAfterFencingAndRepeatsWhenTheNodeJoins() throws Exception {
-        var paths = new Paths(root);
-        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
-        var config = ClusterConfig.read("""
+    private static ClusterConfig pairWithOneDevice() {
+        return ClusterConfig.read("""
                 <cluster name="test" config_version="1">
                   <clusternodes>
                     <clusternode name="node1" nodeid="1"/>
@@ -80,6 +77,32 @@ class DeviceChecksTest {
                   <fencedevices><fencedevice name="good" agent="fence_good"/></fencedevices>
                 </cluster>
                 """.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+    }
+
+    @Test
+    void aTestOnRequestAsksABusyDeviceAgainWhileOtherMembersMayBeTesting() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null; ! rm \"$0.busy\" 2> /dev/null\n");
+        var config = pairWithOneDevice();
+        var events = new LinkedBlockingQueue<FenceEvent>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, events::add, _ -> { })) {
+            checks.begin();
+            checks.install(epoch(1, 2));
+            assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
+            var busy = Files.createFile(paths.at("usr/share/quorate/fence/fence_good.busy"));
+
+            assertThat(checks.testNow().get(60, TimeUnit.SECONDS)).isEmpty();
+
+            assertThat(busy).doesNotExist();
+            assertThat(checks.failed()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCheckResumesAfterFencingAndRepeatsWhenTheNodeJoins() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_good", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
+        var config = pairWithOneDevice();
         var events = new LinkedBlockingQueue<FenceEvent>();
         try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, events::add, _ -> { })) {
             checks.begin();

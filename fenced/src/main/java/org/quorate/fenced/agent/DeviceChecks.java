@@ -91,6 +91,8 @@ public final class DeviceChecks implements Closeable {
     private final TestPlan plan;
     /** When the next hourly round is due. Other rounds do not put it off. */
     private volatile Moment routine = Moment.START;
+    /** A join or an update makes all members test. Their rounds may last until then; reset by a second try. */
+    private volatile Moment othersTestUntil = Moment.START;
     /** What the latest round found wrong in cluster.conf. */
     private volatile List<String> faults = List.of();
     /** The current epoch. */
@@ -192,6 +194,7 @@ public final class DeviceChecks implements Closeable {
 
     private void beginSoon() {
         postponed = false;
+        othersTestUntil = Clock.MONOTONIC.now().plus(APART.multipliedBy(epoch.members().size())).plus(REFUSES_WITHIN);
         begin(APART.multipliedBy(plan.place()));
     }
 
@@ -370,9 +373,11 @@ public final class DeviceChecks implements Closeable {
         var presence = presenceOf(node.name());
         boolean suspect = answers.stream().map(one -> OffVerdict.of(one, answers, node, presence))
                 .anyMatch(verdict -> verdict.isFault() || verdict == OffVerdict.OUTVOTED);
-        // On request the members take turns, and somebody waits.
-        boolean mayBeBusy = awaited.get().isDone() && Clock.MONOTONIC.now().isBefore(began.plus(REFUSES_WITHIN));
+        // On request the members take turns, and somebody waits. Only a round of another member can be in the way then.
+        boolean mayBeBusy = (awaited.get().isDone() || began.isBefore(othersTestUntil))
+                && Clock.MONOTONIC.now().isBefore(began.plus(REFUSES_WITHIN));
         if (suspect || mayBeBusy && answers.stream().anyMatch(one -> one.state() == State.UNKNOWN)) {
+            othersTestUntil = Moment.START;
             Thread.sleep(ONCE_MORE_AFTER);
             return new StatusCheck(catalogue, node.name()).ask(method);
         }
