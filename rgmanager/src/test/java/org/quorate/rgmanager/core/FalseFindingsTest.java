@@ -374,6 +374,20 @@ class FalseFindingsTest {
         assertThat(cluster.act(RESTART, "a", 0).result()).as("a new finding counts").isEqualTo(FAILURE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"uuid=own", "uuid=shared"})
+    void anOverruledMountKeepsTheServiceOffItsNode(String identity) {
+        boot(service("all", DISK));
+        mountOnThird(identity);
+        cluster.probe();
+        cluster.order(new ServiceOrder.Overrule(A, 3));
+
+        cluster.act(RELOCATE, "a", 3);
+        cluster.pass(20);
+
+        assertThat(owner()).as(cluster::story).isIn(1, 2);
+    }
+
     @Test
     void anOverruledFindingDoesNotCoverAnotherResource() {
         boot(service("all", DISK + APP));

@@ -116,10 +116,13 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
                 .or(() -> namesakeInTheWay(node)).map(this::advice);
     }
 
-    /** A start cannot succeed beside it, and the stop after that start would take the node's own disk away. */
+    /**
+     * A start cannot succeed beside it, and the stop after that start would take the node's own disk away. Whoever
+     * overrules such a finding says that the disk is the node's own.
+     */
     private Optional<Sighting> namesakeInTheWay(int node) {
-        return all().filter(seen -> seen.node() == node && seen.is(Kind.MISPLACED) && seen.has(Credence.NAMESAKE))
-                .findFirst();
+        return all().filter(seen -> seen.node() == node && seen.is(Kind.MISPLACED)
+                && seen.has(Credence.NAMESAKE, Credence.OVERRULED)).findFirst();
     }
 
     /**
