@@ -96,9 +96,10 @@ record Findings(DaemonAnswers answers, long nowMs) {
         for (var service : answers.explanations()) {
             var record = service.record();
             if (record.is(ServiceState.STOPPED, ServiceState.FAILED) || record.partial()) {
-                causes.put(record.name().text(), joined(
-                        service.decisions().isEmpty() ? "" : service.decisions().getLast().line(),
-                        service.waitsFor().isEmpty() ? "" : "it waits for " + service.waitsFor()));
+                String decision = service.decisions().isEmpty() ? "" : service.decisions().getLast().line();
+                // A decision to wait has the reason already.
+                causes.put(record.name().text(), joined(decision,
+                        decision.contains(service.waitsFor()) ? "" : "it waits for " + service.waitsFor()));
             }
         }
         causes.values().removeIf(String::isEmpty);

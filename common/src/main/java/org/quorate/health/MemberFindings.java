@@ -114,6 +114,12 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                     .because(untimed + ", so the second node waits " + seconds + " s"))
                     .filter(_ -> !start.untimed().isEmpty());
         }
+        // A site that turns the head start off has its own way to decide the race, such as an agent's delay.
+        if (start.millis() > 0 && start.millis() < start.slowestMillis()) {
+            return Optional.of(ProblemKind.HEAD_START_EXCEEDED.ofNode(start.peer()).because("it is " + seconds
+                    + " s, a fencing took " + Math.ceilDiv(start.slowestMillis(), 1000) + " s, and "
+                    + Math.ceilDiv(start.neededMillis(), 1000) + " s are safe"));
+        }
         return Optional.of(ProblemKind.HEAD_START_SHORT.ofNode(start.peer()).because("it is " + seconds + " s, and "
                 + Math.ceilDiv(start.neededMillis(), 1000) + " s are safe"
                 + (start.untimed().isEmpty() ? " by the measured times" : " by a guess, as " + untimed)))

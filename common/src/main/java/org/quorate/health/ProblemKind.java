@@ -108,6 +108,8 @@ public enum ProblemKind {
     FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
             "Repair the device, its settings or the network to it. Then test it from all nodes with quorate check"
                     + " --now."),
+    HEAD_START_EXCEEDED(Severity.WARNING, "race_delay is shorter than a fencing of {0}",
+            "After a network split, the two nodes would switch each other off. Raise race_delay or remove it."),
     FENCE_SETTINGS(Severity.WARNING, "The fence settings have a mistake",
             "Fencing could fail, or switch off the wrong node. Correct cluster.conf; ccs_config_validate shows where."),
     ESSENTIAL_RESOURCE(Severity.WARNING, "A resource of {0} names something that a node lives on",
@@ -145,10 +147,13 @@ public enum ProblemKind {
             "It holds nothing up, but stop it on {1} if it is a copy." + Remedy.OVERRULING),
     FINDING_OVERRULED(Severity.WARNING, "The finding of {2} of {0} on {1} is overruled",
             "If it is a copy, the service can run twice, so stop it on {1}. If it is not, give the resource"
-                    + " __no_probe_on=\"{1}\" in cluster.conf."),
+                    + " __no_probe_on=\"{1}\" in cluster.conf; if it is a disk of {1} itself, also leave {1} out of a"
+                    + " restricted failover domain, or the service will use that disk."),
     NAMESAKE(Severity.WARNING, "{2} of {0} means another object on {1} than on the other nodes",
             "The service avoids {1}, so name a shared disk by its UUID or its path in /dev/disk/by-id, or leave {1}"
-                    + " out of a restricted failover domain." + Remedy.OVERRULING),
+                    + " out of a restricted failover domain. Only if it is the same object after all, overrule the"
+                    + " finding: once by quorate service overrule {0} {1}, or for good by __no_probe_on=\"{1}\" in"
+                    + " cluster.conf; the risk is that the service uses the wrong one on {1}."),
     UNPROBED(Severity.WARNING, "The members were not probed for stray copies",
             "Remove the cause, then run quorate check --now again."),
     SERVICE_RECOVERED(Severity.WARNING, "{0} failed a short while ago",

@@ -280,6 +280,7 @@ class HealthTest {
         5 s written              | head-start-short   | it is 5 s, and 20 s are safe by the measured times
         5 s written and untimed  | head-start-short   | by a guess
         20 s written and untimed |                    |
+        0 s written              | head-start-short   | it is 0 s
         """)
     void saysWhetherTheHeadStartOfAPairIsSafe(String start, String kind, String cause) {
         var health = new Scene("n1 races with " + start).judged();
@@ -288,5 +289,14 @@ class HealthTest {
         assertThat(health.problems()).filteredOn(one -> one.kind().startsWith("head-start"))
                 .hasSize(kind == null ? 0 : 1)
                 .allSatisfy(one -> assertThat(one.kind() + one.cause()).startsWith(kind).contains(cause));
+    }
+
+    @Test
+    void warnsOfAHeadStartThatARealFencingHasExceeded() {
+        var health = new Scene("n1 races with 2 s written").judged();
+
+        assertThat(health.problems()).filteredOn(one -> one.kind().startsWith("head-start")).singleElement()
+                .extracting(HealthProblem::cause).isEqualTo("it is 2 s, a fencing took 5 s, and 20 s are safe");
+        assertThat(health.worst()).isEqualTo(Severity.WARNING);
     }
 }

@@ -123,7 +123,8 @@ final class Scene {
 
     /** From words such as "5 s written and untimed". It needs 20 s. */
     private static HeadStart headStart(String words) {
-        return new HeadStart("n2", 1000 * Long.parseLong(words.split(" ")[0]), 20_000, words.contains("written"),
+        return new HeadStart("n2", 1000 * Long.parseLong(words.split(" ")[0]), 20_000,
+                words.contains("untimed") ? 0 : 4_500, words.contains("written"),
                 words.contains("untimed") ? List.of(1) : List.of());
     }
 

@@ -64,6 +64,12 @@ final class FencingTimes {
                 .max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
+    /** The longest time that a real fencing of a node has taken; zero if none was timed. */
+    Duration slowest(FencePolicy.Node node) {
+        return node.switching().values().stream().flatMap(method -> longest(measured, node.name(), method).stream())
+                .max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
     /** How long a method needs until its devices have their orders. */
     Duration untilOrder(NodeName node, String method) {
         return longest(orders, node, method).orElse(StatusCheck.UNTIMED_ORDER);

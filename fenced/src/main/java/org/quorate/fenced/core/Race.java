@@ -114,7 +114,8 @@ final class Race {
     Optional<HeadStart> headStart(FencePolicy policy) {
         return rivalIn(policy).filter(node -> !node.switching().isEmpty()).map(node -> new HeadStart(
                 node.name().name(), against(node.id(), policy).slot().toMillis(),
-                covering(needed(policy), policy).toMillis(), policy.raceDelay().isPresent(), times.untimed(node)));
+                covering(needed(policy), policy).toMillis(), times.slowest(node).toMillis(),
+                policy.raceDelay().isPresent(), times.untimed(node)));
     }
 
     /** Whatever ran there runs no more. */
