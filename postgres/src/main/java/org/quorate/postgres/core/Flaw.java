@@ -40,10 +40,11 @@ record Flaw(Kind kind, String text) {
     }
 
     private static Optional<Flaw> diverged(Round round) {
+        long end = round.facts.inventory().walEnd();
         return round.data().mark()
                 .filter(mark -> mark.phase() == Mark.Phase.DIVERGED && mark.generation() >= round.record().oldest())
-                .map(_ -> new Flaw(Kind.DIVERGED, round.options.data() + " has WAL up to "
-                        + place(round.facts.inventory().walEnd(), round.data().timeline())
+                .map(_ -> new Flaw(Kind.DIVERGED, round.options.data() + " has WAL"
+                        + (end == 0 ? "" : " up to " + place(end, round.data().timeline()))
                         + " that the primary lacks, so the primary's data was rolled back"));
     }
 

@@ -34,6 +34,8 @@ final class Following {
     private boolean streamed;
     /** Whether it has been restarted for a stall since it last streamed. */
     private boolean restarted;
+    /** The call in which the primary was asked for this server. An earlier answer is about the copy before a clone. */
+    private Optional<Call> askedIn = Optional.empty();
 
     Following(Shutdown shutdown, Repairs repairs, Findings findings) {
         this.shutdown = shutdown;
@@ -46,19 +48,21 @@ final class Following {
         stall.reset();
         silentSince = Optional.empty();
         streamed = false;
+        askedIn = Optional.empty();
     }
 
     Round next(Round round, Copy copy) {
         if (copy.isNamed() && !copy.isListed()) {
             return Repairs.awaitRelease(round);
         }
-        if (round.facts.source().filter(Source::contradicts).isPresent()) {
+        boolean asked = askedIn.equals(Optional.of(round.call));
+        if (asked && round.facts.source().filter(Source::contradicts).isPresent()) {
             return round.then(new Step.WriteMark(Mark.of(round.record().generation(), Mark.Phase.DIVERGED)));
         }
-        if (round.facts.source().isEmpty() && round.data().timeline() == round.record().timeline()
+        if (!asked && round.data().timeline() == round.record().timeline()
                 && round.server().wiring().upstream().isEmpty()) {
             // PostgreSQL takes two copies on one timeline for the same history, and would stream over the difference.
-            return round.then(new Step.AskSource(round.record()));
+            return ask(round);
         }
         var upstream = Slots.upstream(round);
         boolean streams = round.server().helpers().receiver() == Server.Receiver.STREAMING && round.server().wiring()
@@ -83,6 +87,11 @@ final class Following {
         }
         findings.publish(round.put(Attribute.SLOTS, ""), troubles, List.of(upstream.node()));
         return streams ? keepUp(round, copy, troubles) : diagnose(round, copy);
+    }
+
+    private Round ask(Round round) {
+        askedIn = Optional.of(round.call);
+        return round.then(new Step.AskSource(round.record()));
     }
 
     private Round keepUp(Round round, Copy copy, List<Trouble> troubles) {
@@ -115,7 +124,7 @@ final class Following {
                     ? "replaying its WAL, and not connected to " + primary : silence(round));
         }
         if (round.facts.source().isEmpty()) {
-            return round.then(new Step.AskSource(round.record()));
+            return ask(round);
         }
         var source = round.facts.source().get();
         if (!source.obstacle().isEmpty()) {

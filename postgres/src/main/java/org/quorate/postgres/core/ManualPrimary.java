@@ -37,6 +37,10 @@ final class ManualPrimary {
         if (copy.mark().phase() == Mark.Phase.MANUAL) {
             return copy.mark().detail() > 0 || round.server().is(Phase.PRIMARY);
         }
+        if (Watermark.of(round.view()).filter(had -> had.generation() > copy.mark().generation()).isPresent()) {
+            // The record means the copy that the node has had since.
+            return false;
+        }
         boolean wasStandby = data.control().state() == Control.State.ARCHIVE_RECOVERY
                 || data.control().state() == Control.State.SHUT_DOWN_IN_RECOVERY;
         return round.server().is(Phase.PRIMARY) && !round.server().ours() && !shutdown.isUnderWay()

@@ -30,7 +30,6 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
     private static final int RECORD_PREVIOUS = 8;
     /** The record that ends a segment early is the only one that has nothing but its header. */
     private static final int RECORD_HEADER_BYTES = 24;
-    private static final long LONGEST_RECORD_BYTES = 1L << 31;
 
     /**
      * The end of the WAL.
@@ -78,13 +77,18 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
         return last.isEmpty() ? new End(0, Optional.empty()) : endOn(last.get(), name, valid);
     }
 
-    private End endOn(ByteBuffer page, String name, long start) {
+    private End endOn(ByteBuffer page, String name, long start) throws IOException {
         int header = start % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES;
         long continued = Integer.toUnsignedLong(page.getInt(PAGE_CONTINUED_BYTES));
         long offset = header + aligned(continued);
         int last = -1;
-        while (offset < pageBytes && beginsRecord(page, (int) offset, start, last < 0 ? -1 : start + last)) {
+        // The old content of a recycled file has records too, but they point into earlier segments.
+        long earliest = hasRecordBefore(name, start) ? startOf(name) : 0;
+        long latest = start;
+        while (offset < pageBytes && beginsRecord(page, (int) offset, earliest, latest)) {
             last = (int) offset;
+            earliest = start + last;
+            latest = earliest;
             offset += aligned(page.getInt(last));
         }
         boolean switched = offset <= pageBytes && (last >= 0 ? page.getInt(last) == RECORD_HEADER_BYTES
@@ -98,8 +102,14 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
                         HexFormat.of().formatHex(page.array(), from, to))).filter(_ -> isOwn(page, name)));
     }
 
+    /** Whether a record begins in the segment before this page. */
+    private boolean hasRecordBefore(String name, long start) throws IOException {
+        return page(name, startOf(name)).filter(first -> ControlFile.after(startOf(name) + SEGMENT_HEADER_BYTES,
+                first.getInt(PAGE_CONTINUED_BYTES), pageBytes, segmentBytes) < start).isPresent();
+    }
+
     /** A standby writes part of a page over old content, so a record must also point back at the one before it. */
-    private boolean beginsRecord(ByteBuffer page, int offset, long start, long previous) {
+    private boolean beginsRecord(ByteBuffer page, int offset, long earliest, long latest) {
         if (page.getInt(offset) < RECORD_HEADER_BYTES) {
             return false;
         }
@@ -107,26 +117,27 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
             return true;
         }
         long link = page.getLong(offset + RECORD_PREVIOUS);
-        return previous >= 0 ? link == previous : link < start + offset && link > start - LONGEST_RECORD_BYTES;
+        return link >= earliest && link <= latest;
     }
 
     /** The end of the record that begins at a position, on any timeline; empty if there is none. */
     Optional<Long> endOfRecord(long position) throws IOException {
-        return lengthAt(position, -1).map(length -> ControlFile.after(position, length, pageBytes, segmentBytes));
+        return lengthAt(position, 0, position)
+                .map(length -> ControlFile.after(position, length, pageBytes, segmentBytes));
     }
 
     /** Whether another record follows the one that has this beginning and end. */
     boolean continuesAfter(long position, long end) throws IOException {
         long header = end % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : end % pageBytes == 0 ? PAGE_HEADER_BYTES : 0;
-        return lengthAt(end + header, position).isPresent();
+        return lengthAt(end + header, position, position).isPresent();
     }
 
-    private Optional<Integer> lengthAt(long position, long previous) throws IOException {
+    private Optional<Integer> lengthAt(long position, long earliest, long latest) throws IOException {
         int offset = (int) (position % pageBytes);
         for (String name : segments()) {
             if (startOf(name) == position - position % segmentBytes && page(name, startOf(name)).isPresent()) {
                 var length = page(name, position - offset)
-                        .filter(page -> beginsRecord(page, offset, position - offset, previous))
+                        .filter(page -> beginsRecord(page, offset, earliest, latest))
                         .map(page -> page.getInt(offset));
                 if (length.isPresent()) {
                     return length;
