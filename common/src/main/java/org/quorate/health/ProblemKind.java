@@ -61,6 +61,9 @@ public enum ProblemKind {
             "Remove the cause, then run quorate service start {0}.", "service start {0}"),
     NO_PRIMARY(Severity.CRITICAL, "{0} has no primary",
             "quorate service why {0} says why no replica is promoted."),
+    COPIES_CONTRADICT(Severity.CRITICAL, "The copies of {0} contradict each other, as {1} has found",
+            "A replica has data that the primary lacks, as after a rollback of the primary. Do not switch over, but"
+                    + " save what you need from that replica, and then replace its copy."),
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you run quorate service unlock.",
             "service unlock"),
     WALK_UNFINISHED(Severity.WARNING, "quorate {0} has not finished",
@@ -243,7 +246,7 @@ public enum ProblemKind {
             SERVICE_ABANDONED, CHECK_HANGS, INSTANCE_FAILED, NO_FIT_REPLICA, REPLICA_UNFIT, INSTANCE_IMPAIRED,
             RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
             NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
-            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED);
+            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT);
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
 
     private final Severity severity;
