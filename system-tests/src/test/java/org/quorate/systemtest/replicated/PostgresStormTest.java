@@ -41,7 +41,7 @@ class PostgresStormTest {
         POWER_CUT, POWER_CUT_OF_ALL, BACKEND_KILLED, POSTMASTER_KILLED, POSTMASTER_FROZEN, SUPERVISOR_KILLED,
         SUPERVISOR_FROZEN, RGMANAGER_KILLED, SWITCHOVER, SWITCHOVER_WITHOUT_SUPERVISOR, RESTART, RESTART_OF_ALL,
         ROLLING_RESTART, CLONE, FIREWALL, MAINTENANCE, MISTYPED_FILES, TEMPLATED_RULES, CHANGED_ROLE, BROKEN_ARCHIVE,
-        RESTART_BY_HAND, PROMOTION_BY_HAND
+        RESTART_BY_HAND, SNAPSHOT, PROMOTION_BY_HAND
     }
 
     @Test
@@ -107,6 +107,11 @@ class PostgresStormTest {
             case CHANGED_ROLE -> cutPowerOnceWell(() -> dba.changeRole(primary));
             case RESTART_BY_HAND -> cutPowerOnceWell(() -> dba.restart(node));
             case PROMOTION_BY_HAND -> cutPowerOnceWell(() -> dba.restartAndPromote(primary));
+            case SNAPSHOT -> cutPowerOnceWell(() -> {
+                var snapshots = new SnapshotDba(nodes);
+                snapshots.rollBack(node);
+                snapshots.cloneKeptCopy(node);
+            });
             case POWER_CUT_OF_ALL -> {
                 Together.forEach(Nodes.ALL, one -> nodes.blade(one).powerOff());
                 Nodes.ALL.forEach(one -> nodes.blade(one).powerOn());
