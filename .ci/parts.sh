@@ -52,7 +52,10 @@ choose_parts() {
         word=$1
         shift
         case $word in
-            -h | --help) exec sed -n '1d; /^# shellcheck/q; /^#/!q; s/^# \?//p' ".ci/$tier" ;;
+            -h | --help)
+                sed -n '1d; /^# shellcheck/q; /^#/!q; s/^# \?//p' ".ci/$tier"
+                printf %s "${described_parts:-}"
+                exit ;;
             --list) list=yes ;;
             --tests) list=tests ;;
             --release)

@@ -17,41 +17,51 @@ permissions:
   contents: read
 
 jobs:
+  parts:
+    runs-on: ubuntu-latest
+    outputs:
+      run: ${{ steps.list.outputs.run }}
+      nightly: ${{ steps.list.outputs.nightly }}
+      release: ${{ steps.list.outputs.release }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: .ci/nightly --jobs >> "$GITHUB_OUTPUT"
+
   run:
+    needs: parts
     if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
         tier: [run]
-        part: [lint, site, quick, seeds, api, agents, console, packages, nodes]
+        part: ${{ fromJSON(needs.parts.outputs.run) }}
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}
       part: ${{ matrix.part }}
 
   nightly:
+    needs: parts
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     strategy:
       fail-fast: false
       matrix:
         tier: [nightly]
-        part: [seeds, reseeded, model, table-two-1, table-two-2, table-disk-1, table-disk-2, table-three-1,
-               table-three-2, table-arbiter-1, table-arbiter-2, table-watchdog-1, table-watchdog-2, tour, verdict,
-               predictions, alone, careless-1, careless-2, careless-3, careless-4, dbstorm, storm, rollout, role,
-               hardened, hardened-role, guide, packages, upkeep, dba, walks, drill, boards, devices, postgres,
-               replicated, recipes, votes, qdisk, services, trio, operation, trouble, nodes, bash, agents]
+        part: ${{ fromJSON(needs.parts.outputs.nightly) }}
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}
       part: ${{ matrix.part }}
 
   release:
+    needs: parts
     if: inputs.release
     strategy:
       fail-fast: false
       matrix:
         tier: [nightly]
-        part: [rebuild, arm64, upgrades]
+        part: ${{ fromJSON(needs.parts.outputs.release) }}
     uses: ./.github/workflows/part.yml
     with:
       tier: ${{ matrix.tier }}

@@ -41,6 +41,7 @@ import org.quorate.wire.server.LocalAcceptor;
 @Tag("alone")
 @Tag("nightly")
 @Tag("system")
+@Tag("part-alone")
 class ManyNodesTest {
     private static final Loopback NETWORK = Loopback.claim();
     private static final int NODES = Integer.getInteger("quorate.nodes", 128);

@@ -21,6 +21,7 @@ import org.quorate.time.Moment;
 /** Many services of one node that fails: how long it takes until the last of them runs again. */
 @Tag("system")
 @Tag("nightly")
+@Tag("part-agents")
 class CrowdTest {
     private static final NodeId LOST = new NodeId(3);
     private static final int SERVICES = 200;

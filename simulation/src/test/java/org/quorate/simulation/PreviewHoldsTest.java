@@ -23,6 +23,7 @@ import org.quorate.whatif.Preview;
 /** The preview of an update or an order names every service that is then interrupted, or left down. */
 @Tag("system")
 @Tag("seeds")
+@Tag("part-seeds")
 class PreviewHoldsTest {
     private static final int STEPS = 5;
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * Whole clusters from many seeds. Any change to a core shifts every run, so a seed that has found a bug does not keep
  * it fixed: write a scripted case for it. {@link Seeds} explains {@code -Dquorate.first} and the other options.
  */
+@Tag("part-seeds")
 class SeedsTest {
     static final List<Seeds> SCENARIOS = List.of(
             new Seeds("common faults", 1000, Scenario::of),

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Promela model of rgmanager's stored values holds, and every short cut loses a confirmed value. */
 @Tag("system")
-@Tag("model")
 @Tag("nightly")
+@Tag("part-model")
 class StoredValuesModelTest {
     @ParameterizedTest(name = "{0} nodes, {1} steps, short cut {2}")
     @CsvSource({"3, 5, 0", "3, 5, FORMER_RELEASE", "3, 5, WRITE_BEFORE_RECORD", "3, 5, RECORD_BEFORE_STORED",

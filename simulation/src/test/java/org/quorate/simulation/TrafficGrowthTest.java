@@ -29,12 +29,14 @@ class TrafficGrowthTest {
     @Tag("system")
     @Tag("seeds")
     @Tag("nightly")
+    @Tag("part-seeds")
     void sixteenNodesWithManyServices() {
         count(16, 160);
     }
 
     @Test
     @Tag("nightly")
+    @Tag("part-agents")
     void theLargestCluster() {
         count(128, 128);
     }

@@ -24,6 +24,7 @@ import org.quorate.config.network.Transport;
 import org.quorate.testing.Loopback;
 
 /** Real channels that multicast on the loopback interface. */
+@Tag("part-alone")
 class JGroupsGroupTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");

@@ -18,6 +18,7 @@ import org.quorate.conga.luci.LuciAdmin;
 /** The real PAM modules, in a mount namespace whose accounts and rules are files of this test. */
 @Tag("system")
 @Tag("nightly")
+@Tag("part-agents")
 class PasswordCheckerTest {
     /** Of the password {@code a:b c}. */
     private static final String HASH = "$5$salt$gunFVaW5jEw9BkgFOfO2or6vu7OxFn/OKRcGZkHTGI1";

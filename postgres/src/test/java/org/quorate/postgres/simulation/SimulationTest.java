@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * faults end, a primary and all replicas come back. {@code -Dquorate.first} and {@code -Dquorate.seeds} choose the
  * seeds, and {@code -Dquorate.trace} the lines that a failure shows.
  */
+@Tag("part-seeds")
 class SimulationTest {
     private static final int SEEDS = Integer.getInteger("quorate.seeds", 50) * Integer.getInteger("quorate.factor", 1);
 

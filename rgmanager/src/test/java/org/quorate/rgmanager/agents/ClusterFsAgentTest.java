@@ -20,6 +20,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 /** The agent clusterfs on real superblocks. Memory is mounted in the place of a cluster file system. */
 @Tag("system")
 @Tag("nightly")
+@Tag("part-agents")
 class ClusterFsAgentTest {
     @TempDir
     private Path folder;

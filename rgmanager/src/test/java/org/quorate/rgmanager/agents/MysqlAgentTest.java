@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The agent {@code mysql} with the server that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class MysqlAgentTest extends ServerAgentFixture {
     /** Its clients are told nothing of its socket, as in the configurations that RHEL comes with. */
     @Test

@@ -11,6 +11,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agent {@code named} with the server that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class NamedAgentTest extends ServerAgentFixture {
     /** It would have to ask others for what it does not know, and nobody is there who would answer. */
     @Test

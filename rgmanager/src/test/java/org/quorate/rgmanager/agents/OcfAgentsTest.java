@@ -36,6 +36,7 @@ import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 @ResourceLock("servers")
 @Tag("nightly")
 @Tag("system")
+@Tag("part-agents")
 class OcfAgentsTest {
     private static final OcfFolder INSTALLED = new OcfFolder(Path.of("/usr/lib/ocf"));
 

@@ -13,6 +13,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 
 /** The agent {@code openldap} with the server that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class OpenldapAgentTest extends ServerAgentFixture {
     @Test
     void slapdIsNotBlamedForTheSilenceOfANameServer() throws IOException {

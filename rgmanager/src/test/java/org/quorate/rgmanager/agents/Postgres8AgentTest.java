@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent {@code postgres-8} with the server that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class Postgres8AgentTest extends ServerAgentFixture {
     /** Makes an empty database of PostgreSQL; the test is skipped where there is none. */
     private void initialize(String data) {

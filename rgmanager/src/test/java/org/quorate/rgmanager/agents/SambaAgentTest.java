@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The agent {@code samba} with the servers that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class SambaAgentTest extends ServerAgentFixture {
     @Test
     void sambaRunsBothItsServers() throws IOException {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent {@code tomcat-6} with the server that Debian packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class TomcatAgentTest extends ServerAgentFixture {
     @ParameterizedTest(name = "with catalina.sh: {0}")
     @ValueSource(booleans = {true, false})

@@ -30,6 +30,7 @@ import org.quorate.rgmanager.agents.Program.Outcome;
 @ResourceLock("libvirt")
 @Tag("nightly")
 @Tag("system")
+@Tag("part-agents")
 class VmOnLibvirtTest {
     private static final String VM = """
             <domain type='qemu'><name>tiny</name><memory unit='MiB'>32</memory><vcpu>1</vcpu>

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The core's work grows with the services that an event touches, and not with their square. */
 @Tag("system")
 @Tag("nightly")
+@Tag("part-agents")
 class WorkGrowthTest {
     /** Ten for the services, and a half more for the depth of sorted maps. A square makes it nearly 100. */
     private static final double MOST_GROWTH = 15;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cut breaks the model, and the code does not follow its counterexample.
  */
 @Tag("system")
-@Tag("model")
+@Tag("part-model")
 class VotingModelTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final Path MODEL = Path.of("..", "model").toAbsolutePath();

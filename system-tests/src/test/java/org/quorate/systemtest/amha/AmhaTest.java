@@ -32,6 +32,7 @@ import org.quorate.demo.site.Output;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class AmhaTest {
     private static final String BUSINESS = "bond0";
 

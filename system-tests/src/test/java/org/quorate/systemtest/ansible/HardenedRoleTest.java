@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Page;
 @Tag("installed")
 @Tag("packages")
 @Tag("nightly")
+@Tag("part-hardened-role")
 class HardenedRoleTest {
     private static final Path LOGS = Path.of("target", "ansible", "hardened");
 

@@ -67,6 +67,7 @@ class RoleTest {
         }
     }
 
+    @Tag("part-role")
     @Test
     void createsChangesAndUpgradesACluster() throws Exception {
         for (Blade machine : machines.all()) {
@@ -144,8 +145,8 @@ class RoleTest {
         assertThat(ansible.play().succeeded().changed()).isEmpty();
     }
 
+    @Tag("part-rollout")
     @Test
-    @Tag("rollout")
     void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
         machines.all().subList(0, 2).forEach(machine -> machines.sh(machine, "nft flush ruleset"));
         startTwoNodesOfTheLastRelease();

@@ -25,6 +25,7 @@ class NightlyTest {
                 file=system-tests/src/test/java/systemtest/$1.java; shift
                 edit $file; printf '@Tag("%s")\\n' "$@" > $file
             }
+            use() { file=system-tests/src/test/java/systemtest/$1.java; edit $file; echo "$2" >> $file; }
             """;
 
     @TempDir
@@ -42,25 +43,62 @@ class NightlyTest {
                 chmod +x bin/*
                 echo target > .gitignore
                 edit ansible/tasks
-                add qdisk/DiskTest nightly installed
+                add qdisk/DiskTest nightly installed part-qdisk
+                use qdisk/DiskTest Disks
+                use qdisk/Disks systemtest.kit.Loop
+                add trio/MixedTest nightly installed part-careless part-upgrades
+                add trio/QuickTest
                 git init -q; git add .; git -c user.name=Test -c user.email=root@localhost commit -qm first
                 """).text();
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        # change                                    | --since runs
-        true                                        | ''
-        edit README.md                              | ''
-        edit 'arbiter/a b'                          | table-arbiter-1 table-arbiter-2 qdisk nodes
-        mkdir model; git mv ansible/tasks model     | reseeded model rollout role hardened-role
-        add qdisk/Fixture                           | qdisk
-        add new/NewTest nightly installed           | nodes
-        add trio/NewTest nightly installed alone    | alone
-        add trio/NewTest nightly installed release  | ''
+        # change                                | --since runs
+        true                                    | ''
+        edit README.md                          | ''
+        edit 'docs/dev/hidden-fault-tests.md'   | dba replicated verdict predictions
+        edit 'ansible/a b'                      | role rollout hardened-role
+        mkdir model; git mv ansible/tasks model | reseeded model role rollout hardened-role
+        add qdisk/Disks                         | qdisk
+        add kit/Loop                            | qdisk
+        add kit/Unused                          | ''
+        add new/NewTest nightly part-nodes      | nodes
+        add new/NewTest nightly part-table-two  | table-two-1 table-two-2
+        add new/NewTest nightly part-upgrades   | ''
         """)
     void sinceChoosesThePartsOfAChange(String change, String parts) {
         assertThat(sh(change + "; .ci/nightly --since HEAD --list").text().replace('\n', ' ')).isEqualTo(parts);
+    }
+
+    @ParameterizedTest(name = "--which {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # class                    | status | parts                                                | message
+        DiskTest                   | 0      | qdisk                                                | ''
+        systemtest.qdisk.DiskTest  | 0      | qdisk                                                | ''
+        qdisk/DiskTest.java        | 0      | qdisk                                                | ''
+        MixedTest                  | 0      | upgrades careless-1 careless-2 careless-3 careless-4 | ''
+        QuickTest                  | 0      | ''                                                   | run in .ci/run
+        iskTest                    | 2      | ''                                                   | no test class
+        ''                         | 2      | ''                                                   | one test class
+        """)
+    void whichNamesThePartsOfAClass(String name, int status, String parts, String message) {
+        Output run = sh("mkdir -p rgmanager/src/test; .ci/nightly --which " + name);
+
+        assertThat(run.status()).isEqualTo(status);
+        assertThat(run.out().strip().replace('\n', ' ')).isEqualTo(parts);
+        assertThat(run.err()).contains(message).hasLineCount(message.isEmpty() ? 0 : 1);
+    }
+
+    @Test
+    void aNewRowIsDescribedListedAndRun() {
+        String printed = sh("""
+                printf '%s\\n' 'new night last 2 nodes - ansible' '    a new subject' >> .ci/nightly-parts
+                add new/NewTest nightly part-new
+                .ci/nightly --help; .ci/nightly --jobs; .ci/nightly new; cat target/calls""").text();
+
+        assertThat(printed).containsPattern("new +a new subject").contains(",\"new\"]")
+                .containsPattern("-Dgroups=nightly & part-new .*-DforkCount=2");
     }
 
     @Test
@@ -103,10 +141,7 @@ class NightlyTest {
     void aReleaseRunsEveryPartOnceWithFreshSeeds() {
         String printed = sh("""
                 tags=$(.ci/nightly --release --tests | cut -d : -f 2 | tr -d '&!' | xargs -n 1 | sort -u)
-                for package in $(ls "$0/system-tests/src/test/java/org/quorate/systemtest"); do
-                    add $package/AnyTest $tags
-                done
-                for class in $(grep ^tagged .ci/nightly | grep -o '[A-Za-z]*Test'); do add named/$class $tags; done
+                add any/AnyTest $tags
                 edit dlm/src/test/java/RandomTest.java; echo quorate.first > dlm/src/test/java/RandomTest.java
                 edit rgmanager/src/test/java/agents/ShellTest.java
                 # At the lowest priority, a busy machine would keep this test waiting.

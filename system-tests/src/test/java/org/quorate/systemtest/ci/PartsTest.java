@@ -116,12 +116,23 @@ class PartsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"run", "nightly"})
-    void eachPartIsAJobOfTheWorkflow(String tier) throws IOException {
-        var parts = Output.of(Duration.ofSeconds(30), List.of(Build.HOME + "/.ci/" + tier, "--list")).text().lines();
+    @CsvSource(delimiter = '|', textBlock = """
+        # job   | its parts
+        run     | .ci/run --list
+        nightly | .ci/nightly --list
+        release | printf '%s\\n' upgrades rebuild arm64
+        """)
+    void eachPartIsAJobOfTheWorkflow(String job, String list) throws IOException {
+        String workflow = Files.readString(Build.HOME.resolve(".github/workflows/ci.yml"));
+        String step = workflow.replaceFirst("(?s).*id: list\n +run: ([^\n]*).*", "$1");
+        Path outputs = home.resolve("outputs");
+        String parts = Output.of(Duration.ofSeconds(30), List.of("sh", "-ec",
+                "cd \"$0\"; GITHUB_OUTPUT=$1; " + step + "; " + list, Build.HOME.toString(),
+                outputs.toString())).text();
 
-        assertThat(Files.readString(Build.HOME.resolve(".github/workflows/ci.yml")).replaceAll(",\\n +", ", "))
-                .contains("tier: [" + tier + "]\n        part: [" + String.join(", ", parts.toList()) + "]\n");
+        assertThat(Files.readAllLines(outputs)).contains(job + "=[\"" + parts.replace("\n", "\",\"") + "\"]");
+        assertThat(workflow).contains(job + ": ${{ steps.list.outputs." + job + " }}",
+                "part: ${{ fromJSON(needs.parts.outputs." + job + ") }}");
     }
 
     /** Runs the tier, and returns the parts that ran. */

@@ -22,6 +22,11 @@ class SelectionTest {
     private static final String RESEEDED = "nightly reseeded";
     /** The parts that repeat tests of other parts. */
     private static final Set<String> REPEATING = Set.of(RESEEDED, "nightly bash");
+    private static final String HOW_TO_TAG = """
+            A nightly test needs @Tag("nightly") and exactly one @Tag("part-NAME"), such as @Tag("part-postgres").
+            Write the part's tag on the class, in its own file. Only if the class has tests of several parts, write it
+            on each nightly method instead. ".ci/nightly --help" lists the names; leave out a number at the end.
+            A new part is a row in .ci/nightly-parts. Any other test needs no part's tag; see CONTRIBUTING.md.""";
 
     private static List<DeclaredCase> cases;
     private static List<Part> parts;
@@ -53,6 +58,11 @@ class SelectionTest {
         return parts.stream().filter(part -> part.runs(test)).map(Part::name).toList();
     }
 
+    /** Without the parts that repeat it, and with only the first of several parts that share its cases. */
+    private static List<String> ownParts(DeclaredCase test) {
+        return partsOf(test).stream().filter(part -> !REPEATING.contains(part) && !part.matches(".*-[2-9]")).toList();
+    }
+
     private static Stream<String> partsOf(String name) {
         return cases.stream().filter(test -> test.name().equals(name) || test.name().startsWith(name + "#"))
                 .flatMap(test -> partsOf(test).stream());
@@ -60,9 +70,28 @@ class SelectionTest {
 
     @Test
     void everyTestHasExactlyOnePart() {
-        assertThat(cases).isNotEmpty().allSatisfy(test ->
-                assertThat(partsOf(test)).filteredOn(part -> !REPEATING.contains(part) && !part.matches(".*-[2-9]"))
-                .hasSize(1));
+        var wrong = cases.stream().filter(test -> ownParts(test).size() != 1)
+                .map(test -> test.name() + " in " + test.source() + " has the parts " + ownParts(test)).toList();
+
+        assertThat(cases).isNotEmpty();
+        assertThat(wrong).withFailMessage(() -> String.join("\n", wrong) + "\n" + HOW_TO_TAG).isEmpty();
+    }
+
+    @Test
+    void everyTagIsReadByAScript() {
+        var read = parts.stream().flatMap(part -> part.terms().stream()).map(term -> term.replace("!", ""))
+                .collect(Collectors.toSet());
+        var wrong = cases.stream().flatMap(test -> test.tags().stream().filter(tag -> !read.contains(tag))
+                .map(tag -> test.source() + " has the tag \"" + tag + "\", which no part reads")).distinct().toList();
+
+        assertThat(wrong).withFailMessage(() -> String.join("\n", wrong) + "\n" + HOW_TO_TAG).isEmpty();
+    }
+
+    @Test
+    void aSourceThatNamesAPartHasANightlyTest() {
+        assertThat(cases.stream().filter(test -> test.tags().stream().anyMatch(tag -> tag.startsWith("part-")))
+                .map(DeclaredCase::source).distinct()).as(HOW_TO_TAG).isSubsetOf(cases.stream()
+                .filter(test -> test.tags().contains("nightly")).map(DeclaredCase::source).toList());
     }
 
     @Test
@@ -83,14 +112,5 @@ class SelectionTest {
 
         assertThat(Pattern.compile("`([A-Z][\\w#]+)`[, ]+(?=[`|])").matcher(table).results().map(one -> one.group(1)))
                 .isNotEmpty().allMatch(name -> partsOf(name).anyMatch(part -> part.startsWith("run ")));
-    }
-
-    @Test
-    void theTableOfSubjectsNamesExistingParts() throws IOException {
-        var patterns = Files.readAllLines(Build.HOME.resolve(".ci/subjects")).stream()
-                .filter(line -> !line.startsWith("#")).flatMap(line -> Stream.of(line.split(" +")).skip(1));
-
-        assertThat(patterns).allMatch(pattern ->
-                parts.stream().anyMatch(part -> part.name().matches("nightly " + pattern.replace("*", ".*"))));
     }
 }

@@ -21,7 +21,7 @@ import org.quorate.systemtest.kit.Violations;
 
 @Tag("installed")
 @Tag("alone")
-@Tag("browser")
+@Tag("part-tour")
 class BrowserTest {
     /** The forms use the names of today's fence agents. */
     private static final Map<String, String> NEWER_NAMES =

@@ -13,6 +13,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The usual session of ccs from RHEL 6, on two machines. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class CcsHostsTest {
     /** The requests of the button "Send to Cluster" in system-config-cluster. */
     private static final String SEND_TO_CLUSTER = """

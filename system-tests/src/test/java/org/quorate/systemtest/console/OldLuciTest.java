@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The batches that the luci of RHEL 6 sends in the life of a cluster, on a machine that really reboots. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class OldLuciTest {
     /** As that luci does: TLS 1.2 without ALPN, and a reply ends where it is well-formed. */
     private static final String CLIENT = """

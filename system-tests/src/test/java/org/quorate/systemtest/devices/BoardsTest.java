@@ -12,6 +12,7 @@ import org.quorate.systemtest.devices.imitation.DeviceType;
 /** The {@link Row}s of the agents for management boards, and the mistakes of a first day with them. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-boards")
 class BoardsTest {
     @TempDir
     private Path folder;

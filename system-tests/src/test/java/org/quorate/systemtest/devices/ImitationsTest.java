@@ -22,6 +22,7 @@ import org.quorate.systemtest.kit.Sites;
 /** The imitations and the real agents, without Quorate. If a device ignored its behaviour, the table would be void. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-boards")
 class ImitationsTest {
     private static final Duration SLOW = Duration.ofSeconds(2);
 

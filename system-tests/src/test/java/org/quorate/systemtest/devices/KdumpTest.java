@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The real fence_kdump as the first method, and an IPMI board as the second. No node sends that it writes a dump. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-boards")
 class KdumpTest {
     @TempDir
     private Path folder;

@@ -8,6 +8,7 @@ import org.quorate.systemtest.devices.imitation.DeviceType;
 
 /** The {@link Row}s of the agents whose one device switches all nodes. */
 @Tag("installed")
+@Tag("part-devices")
 class SharedDevicesTest {
     @TempDir
     private Path folder;

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Needs;
  * and cuts the power later. The service is on the node with the higher id, which would lose a tie.
  */
 @Tag("installed")
+@Tag("part-devices")
 class SlowPairTest {
     @TempDir
     private Path folder;

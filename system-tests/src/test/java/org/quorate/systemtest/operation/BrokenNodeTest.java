@@ -26,6 +26,7 @@ import org.quorate.systemtest.kit.SharedMachines;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class BrokenNodeTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
 

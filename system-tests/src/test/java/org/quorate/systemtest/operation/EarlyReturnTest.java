@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.SharedMachines;
 /** One of three nodes rejoins before a slow device has fenced it. The logs are in {@code target/early-return}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class EarlyReturnTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
 

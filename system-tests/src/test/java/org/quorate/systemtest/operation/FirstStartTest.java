@@ -24,6 +24,7 @@ import org.quorate.systemtest.kit.Machines;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class FirstStartTest {
     private static final String CONFIGURATION = """
             <cluster name="first" config_version="1">

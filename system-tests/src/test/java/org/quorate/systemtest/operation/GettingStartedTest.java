@@ -26,6 +26,7 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("installed")
 @Tag("packages")
 @Tag("nightly")
+@Tag("part-guide")
 class GettingStartedTest {
     @TempDir
     private Path folder;

@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Reader;
 /** Runs Getting started on hardened machines, and then the commands that reach other nodes. */
 @Tag("installed")
 @Tag("packages")
+@Tag("part-packages")
 class HardenedStartTest {
     private static final String SETUP = "quorate setup shop node1 node2 -a none --dry-run";
     private static final String CLOUD_INIT = """

@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Releases;
 /** An update adds many services, so the managers send bursts of messages. The logs are in {@code target/burst}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class MessageBurstTest {
     private static final int SERVICES = 60;
     private static final Predicate<String> STARTED = line -> line.matches(" service:many\\d+ .* started *");

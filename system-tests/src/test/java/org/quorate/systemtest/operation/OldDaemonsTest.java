@@ -16,7 +16,7 @@ import org.quorate.systemtest.kit.Releases;
 /** The files of this release arrive on a node whose daemons are still those of a release before the last. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("release")
+@Tag("part-upgrades")
 class OldDaemonsTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource({Releases.SECOND + ", 0.2.0", Releases.THIRD + ", 0.3.0", Releases.FOURTH + ", 0.4.0"})

@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Runs {@code quorate open-firewall} against each real firewall, and connects from the site's client. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class OpenFirewallTest {
     /** The saved rules end without a line end, and another program has a chain that they lack. */
     private static final String NFTABLES = """

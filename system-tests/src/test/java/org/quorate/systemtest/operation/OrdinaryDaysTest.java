@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Machines;
 /** A node is emptied for repair and comes back, another one fails, and people and scripts are told of it. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class OrdinaryDaysTest {
     private static final String TOLD = "/var/tmp/told";
 

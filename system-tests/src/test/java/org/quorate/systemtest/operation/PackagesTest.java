@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Packages;
 @Tag("installed")
 @Tag("packages")
 @Tag("nightly")
+@Tag("part-packages")
 class PackagesTest {
     private static final String PRIVATE_JAVA = "/usr/lib/quorate/runtime\n";
     private static final String SYSTEM_JAVA = "/usr/lib/jvm/runtime\n";

@@ -16,7 +16,7 @@ import org.quorate.systemtest.kit.Packages;
 /** A second build from a clone of the last commit, in another directory, time zone and umask. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("rebuild")
+@Tag("part-rebuild")
 class RebuildTest {
     @TempDir
     private Path folder;

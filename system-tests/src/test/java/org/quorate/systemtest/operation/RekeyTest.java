@@ -22,6 +22,7 @@ import org.quorate.wire.peer.KeyFiles;
 /** {@code ccs_tool rekey} on real nodes, of which one is down meanwhile. The logs are in {@code target/rekey}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class RekeyTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
     private static final String JOIN = "/etc/init.d/ccsd start && cman_tool join -w && dlmd";

@@ -27,6 +27,7 @@ import org.quorate.systemtest.kit.Machines;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class ReplacedFilesTest {
     /** Another version: its jars are longer, and have other bytes in the same places. */
     private static final String OVERWRITE = """

@@ -13,6 +13,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Two of three nodes wait for the third, and later recover from its failure though one of them cannot fence. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class ThirdNodeTest {
     private static final String JOIN = "/etc/init.d/ccsd start && cman_tool join -w";
 

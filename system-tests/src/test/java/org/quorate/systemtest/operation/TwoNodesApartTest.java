@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Two nodes behind firewalld that stop hearing each other. The logs are in {@code target/apart}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class TwoNodesApartTest {
     private static final String CUT = "nft 'add table inet fault; add chain inet fault in { type filter hook input "
             + "priority 0; }; add rule inet fault in ip saddr 192.168.110.22 drop; add chain inet fault out { type "

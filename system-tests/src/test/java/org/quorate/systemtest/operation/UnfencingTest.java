@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.Polling;
 /** An update adds storage fencing for a running node, which has no key at the storage yet. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class UnfencingTest {
     /** Says "on" once the key is there, as fence_scsi does. */
     private static final String AGENT = """

@@ -34,6 +34,7 @@ class UpgradeTest {
         }
     }
 
+    @Tag("part-packages")
     @Test
     void upgradesTheLastReleaseNodeByNode() throws Exception {
         start(Releases.tree(Releases.LAST));
@@ -56,26 +57,26 @@ class UpgradeTest {
         assertThat(machines.switched()).as("nobody was fenced").isEmpty();
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void upgradesTheFourthReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.FOURTH, "0.4.0");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void upgradesTheThirdReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.THIRD, "0.3.0");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void upgradesTheSecondReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.SECOND, "0.2.0");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void upgradesTheFirstReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.FIRST, "0.1.0");
     }

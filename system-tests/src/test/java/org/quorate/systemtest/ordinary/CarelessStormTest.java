@@ -7,6 +7,7 @@ import org.quorate.systemtest.kit.Share;
 
 /** Runs of the {@link CarelessAdministrator} on nodes that differ. Each prints the options that repeat it. */
 @Tag("installed")
+@Tag("part-careless")
 class CarelessStormTest extends OnDifferingNodes {
     CarelessStormTest() {
         super("careless-storm");
@@ -20,7 +21,6 @@ class CarelessStormTest extends OnDifferingNodes {
 
     @Test
     @Tag("nightly")
-    @Tag("storm")
     void noCommandAddsAnOwnerOrBeliesItsPreview() throws IOException {
         long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
         new CarelessAdministrator(cluster, differences, workloads, seed, true)

@@ -17,6 +17,7 @@ import org.quorate.demo.site.Output;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-predictions")
 class CheckTest extends OneCluster {
     CheckTest() {
         super(Layout.THREE, "check");

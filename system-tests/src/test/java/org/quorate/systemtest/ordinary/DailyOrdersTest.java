@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Orders and repairs beside other work, on three nodes with the default timeouts. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class DailyOrdersTest extends OneCluster {
     /** Its copy /etc/NAME is started while /run/NAME.up exists. A start waits while /run/NAME.slow does. */
     private static final String SCRIPT = """

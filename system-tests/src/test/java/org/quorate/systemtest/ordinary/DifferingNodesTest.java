@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Polling;
 
 /** Probes before retries, probes that find something other than a copy, and the ways to overrule them. */
 @Tag("installed")
+@Tag("part-nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferingNodesTest extends OnDifferingNodes {
     private static final String DOMAINS = """

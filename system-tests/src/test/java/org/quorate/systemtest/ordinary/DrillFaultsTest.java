@@ -19,7 +19,7 @@ import org.quorate.systemtest.kit.Build;
 /** The faults of docs/hidden-faults.md. The check finds none of them, or the drill would not begin. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("drill")
+@Tag("part-drill")
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class DrillFaultsTest extends OnDrilledCluster {
     private static final String PLAIN = Layout.THREE.configuration();

@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Together;
 /** Resources that name what a node lives on, judged by the nodes' addresses and by the power switch. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class EssentialResourceTest extends OneCluster {
     private static final String WHOSE = "has the address of node node2";
 

@@ -35,6 +35,7 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-verdict")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HiddenFaultsTest extends OneCluster {
     private static final Duration LIMIT = Duration.ofMinutes(3);

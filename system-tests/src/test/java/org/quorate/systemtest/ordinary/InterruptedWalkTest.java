@@ -13,7 +13,7 @@ import org.quorate.systemtest.kit.Polling;
 /** Kills the command in each of its steps, and repeats it on another member. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("drill")
+@Tag("part-walks")
 class InterruptedWalkTest extends OnDrilledCluster {
     private static final String KILL_AT = """
             setsid quorate %s > /tmp/walk 2>&1 < /dev/null &

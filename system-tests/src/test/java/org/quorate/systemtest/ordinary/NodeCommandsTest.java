@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Nodes stop, start and get new names as their previews say, and orders outlast that. All commands run on node1. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeCommandsTest extends OneCluster {
     NodeCommandsTest() {

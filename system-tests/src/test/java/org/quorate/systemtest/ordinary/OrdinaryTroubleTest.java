@@ -47,7 +47,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table-two")
+    @Tag("part-table-two")
     void serviceComesBackOnTwoNodes() throws IOException {
         run(Layout.TWO, CHOSEN);
     }
@@ -55,7 +55,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table-disk")
+    @Tag("part-table-disk")
     void serviceComesBackWithAQuorumDisk() throws IOException {
         run(Layout.DISK, CHOSEN);
     }
@@ -63,7 +63,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table-three")
+    @Tag("part-table-three")
     void serviceComesBackOnThreeNodes() throws IOException {
         run(Layout.THREE, CHOSEN);
     }
@@ -71,7 +71,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table-arbiter")
+    @Tag("part-table-arbiter")
     void serviceComesBackWithAnArbiter() throws IOException {
         run(Layout.ARBITER, CHOSEN);
     }
@@ -79,7 +79,7 @@ class OrdinaryTroubleTest {
     @Test
     @Tag("alone")
     @Tag("nightly")
-    @Tag("table-watchdog")
+    @Tag("part-table-watchdog")
     void serviceComesBackWithWatchdogs() throws IOException {
         run(Layout.WATCHDOG, CHOSEN);
     }

@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.Violations;
 /** What a pause leaves undone ends the verdict "well" on every node, and the command that the verdict names helps. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PausesTest extends OneCluster {
     private static final String FIRST = "192.168.110.101";

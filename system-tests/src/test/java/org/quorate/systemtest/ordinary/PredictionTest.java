@@ -20,6 +20,7 @@ import org.quorate.system.Paths;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-predictions")
 class PredictionTest extends OneCluster {
     private static final String ONLY_3 = """
             <failoverdomains><failoverdomain name='only3' restricted='1'><failoverdomainnode name='node3'/>

@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Violations;
 
 /** The refusals, exit codes and mistakes of {@code quorate}, on three nodes. Administration has its ordinary use. */
 @Tag("installed")
+@Tag("part-nodes")
 class QuorateCommandTest extends OneCluster {
     private static final String ADD_FOLLOWER = "quorate service add app depend=service:shop script file=/etc/app";
 

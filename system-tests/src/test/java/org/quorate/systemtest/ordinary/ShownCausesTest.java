@@ -12,7 +12,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The cause of another program's failure reaches each screen on which a user meets that failure. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("drill")
+@Tag("part-drill")
 class ShownCausesTest extends OnDrilledCluster {
     private static final String PLAIN = Layout.THREE.configuration();
     /** Ends as the real fence_ipmilan does without ipmitool. The status works at first, or no drill would begin. */

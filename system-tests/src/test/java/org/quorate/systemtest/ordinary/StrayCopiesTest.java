@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.LoopDevice;
 
 /** Work by hand and failed starts on three nodes, judged by their mounts and by the calls that their scripts get. */
 @Tag("installed")
+@Tag("part-nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StrayCopiesTest extends OneCluster {
     /** Each link to /etc/program is a program of its own. /run/NAME.broken fails its start, and .stuck its stop. */

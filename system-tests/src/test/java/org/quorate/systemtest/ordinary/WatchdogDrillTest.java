@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A drill of two nodes that have an arbiter and watchdogs. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("drill")
+@Tag("part-drill")
 class WatchdogDrillTest extends OnDrilledCluster {
     WatchdogDrillTest() {
         super(Layout.ARBITER, "watchdog-drill");

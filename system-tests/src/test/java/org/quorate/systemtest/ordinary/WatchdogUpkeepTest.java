@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Planned work on two nodes with an arbiter and watchdogs. None of it may reset a node. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class WatchdogUpkeepTest extends OneCluster {
     /** Longer than the lease, the watchdog's timeouts and the others' wait for it. */
     private static final Duration PAST_A_RESET = Duration.ofSeconds(26);

@@ -26,7 +26,7 @@ import org.quorate.systemtest.kit.Packages;
 @Tag("installed")
 @Tag("nightly")
 @Tag("alone")
-@Tag("arm64")
+@Tag("part-arm64")
 class Arm64Test {
     private static final String JAVA = "/usr/lib/jvm/java-25-openjdk-arm64/bin/java";
     private static final String NATIVE_CALLS = JAVA + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"

@@ -25,6 +25,7 @@ import org.quorate.systemtest.kit.Page;
 @Tag("installed")
 @Tag("nightly")
 @Tag("packages")
+@Tag("part-packages")
 class RepositoriesTest {
     private static final String BASE = "http://127.0.0.1";
     private static final String FIRST = Version.NUMBER + "-1";

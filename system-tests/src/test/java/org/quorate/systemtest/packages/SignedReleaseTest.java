@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Needs;
 
 /** packaging/release and packaging/repositories in a small repository, whose Maven builds two empty packages. */
 @Tag("nightly")
+@Tag("part-agents")
 class SignedReleaseTest {
     private static final String KEY = "make_key maintainer rsa3072 never; ";
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The agent with the newest version of PostgreSQL. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class NewestPostgresTest extends PostgresAgentTest {
     @Override
     Path programs() {

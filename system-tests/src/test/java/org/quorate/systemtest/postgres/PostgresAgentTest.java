@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The elections and copies of the {@code postgres} agent, on real servers. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class PostgresAgentTest extends OnPostgresNodes {
     private static final int KILLED_WHILE_WAITING = 143;
 

@@ -23,7 +23,7 @@ import org.quorate.testing.Loopback;
  */
 @Tag("installed")
 @Tag("nightly")
-@Tag("upkeep")
+@Tag("part-upkeep")
 class PostgresArchiveTest extends OnPostgresNodes {
     private int rows;
 

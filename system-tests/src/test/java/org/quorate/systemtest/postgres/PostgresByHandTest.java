@@ -15,6 +15,7 @@ import org.quorate.testing.Loopback;
 /** Servers that an administrator restarts and promotes while no check runs, as in a pause. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class PostgresByHandTest extends OnPostgresNodes {
     private static void restartAndPromote(Node node) {
         node.asOwner("pg_ctl -D data stop; pg_ctl -D data -l log -o --config_file=$PWD/postgresql.conf start"

@@ -21,6 +21,7 @@ import org.quorate.systemtest.postgres.PostgresNodes.Node;
 /** Faults that only a busy server, an archive or a changed setting bring out. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class PostgresFaultsTest extends OnPostgresNodes {
     /** The server recovers in place from the first crash, and not from the second. */
     private void crash(Node node) {

@@ -16,7 +16,7 @@ import org.quorate.testing.Loopback;
 /** Mistakes in the configuration files, and the settings of cluster.conf. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("upkeep")
+@Tag("part-upkeep")
 class PostgresFilesTest extends OnPostgresNodes {
     @ParameterizedTest
     @MethodSource("versions")

@@ -28,6 +28,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         primary.sql("checkpoint");
     }
 
+    @Tag("part-postgres")
     @Test
     void aSlotKeepsTheWalOfAnAbsentReplicaAcrossAFailover() throws IOException {
         create(3, "on").form();
@@ -47,6 +48,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(b.sql("show max_slot_wal_keep_size")).isNotEqualTo("-1");
     }
 
+    @Tag("part-postgres")
     @Test
     void aUsersPhysicalSlotMovesAndNoSlotStaysBehind() throws IOException {
         create(2, "on");
@@ -69,6 +71,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(b.sql(SLOTS)).isEqualTo("own");
     }
 
+    @Tag("part-postgres")
     @Test
     void clonesIntoMountPointsWithASeparateWal() throws IOException {
         create(2, "on");
@@ -90,6 +93,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(Files.readSymbolicLink(a.data.resolve("pg_wal"))).isEqualTo(a.root.resolve("wal"));
     }
 
+    @Tag("part-postgres")
     @Test
     void aCloneThatFailsIsTriedAgainAfterGrowingPauses() throws IOException {
         create(2, "on");
@@ -103,6 +107,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(b.data.resolve("quorate.cloning")).doesNotExist();
     }
 
+    @Tag("part-postgres")
     @Test
     void aCloneByCommandOutlivesTheSupervisor() throws IOException {
         create(2, "on");
@@ -124,6 +129,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(b.log()).containsOnlyOnce("supervisor: cloning");
     }
 
+    @Tag("part-postgres")
     @Test
     void replicasVerifyTheCertificateOfThePrimary() throws IOException {
         Needs.programs("openssl");
@@ -145,6 +151,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(a.sql("select ssl from pg_stat_ssl join pg_stat_replication using (pid)")).isEqualTo("t");
     }
 
+    @Tag("part-postgres")
     @Test
     void aRewindAndACloneKeepTheCertificateOfTheNode() throws IOException {
         create(2, "on").form();
@@ -164,6 +171,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(a.asOwner("stat -c %a data/server.key; cat data/server.key")).isEqualTo("600\n" + a.name);
     }
 
+    @Tag("part-postgres")
     @Test
     void aNodeThatIsNeverPromotedStillHandsOverItsCommits() throws IOException {
         create(3, "on");
@@ -179,6 +187,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(b.rows()).isEqualTo("1");
     }
 
+    @Tag("part-postgres")
     @Test
     void aDelayedCopyConfirmsNoCommitAndKeepsItsDelayInAFailover() throws IOException {
         create(3, "on");
@@ -198,6 +207,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(c.rows()).isEmpty();
     }
 
+    @Tag("part-postgres")
     @Test
     void readersGoToAReplicaWithinTheLagLimitOrElseToThePrimary() throws IOException {
         create(2, "on");
@@ -213,6 +223,7 @@ class PostgresLayoutTest extends OnPostgresNodes {
         cluster.checkUntil(() -> b.attribute("readable").equals("1") && a.attribute("readable").isEmpty());
     }
 
+    @Tag("part-postgres")
     @Test
     void aRollingUpgradeReplacesThePasswordWhileTheServersRun() throws IOException {
         create(3, "on");
@@ -256,8 +267,8 @@ class PostgresLayoutTest extends OnPostgresNodes {
         assertThat(c.rows()).isEqualTo("1");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void opensTheDataOfTheThirdReleaseAfterAFullStop() throws IOException {
         create(3, "on");
         cluster.sh("mkdir -p old/usr/share && cp -a " + Releases.tree(Releases.THIRD)

@@ -18,6 +18,7 @@ import org.quorate.systemtest.postgres.PostgresNodes.Node;
 /** A primary recovers in place from a crashed backend, unless a failover is the better remedy. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class PostgresRecoveryTest extends OnPostgresNodes {
     private static final int PRIMARY = 8;
     private static final int KILLED_WHILE_WAITING = 143;

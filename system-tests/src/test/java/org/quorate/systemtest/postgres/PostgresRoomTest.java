@@ -17,6 +17,7 @@ import org.quorate.systemtest.postgres.PostgresNodes.Node;
 /** Slots on small disks. Each test writes more WAL than a disk has room for. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class PostgresRoomTest extends OnPostgresNodes {
     private static final String ALLOWED = "CRM_meta_allowed_uname";
     private static final String VERSIONS = "org.quorate.systemtest.postgres.PostgresRecoveryTest#oldestAndNewest";

@@ -18,7 +18,7 @@ import org.quorate.testing.Loopback;
 /** The needs of the next failover that open connections would hide. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("upkeep")
+@Tag("part-upkeep")
 class PostgresTrialsTest extends OnPostgresNodes {
     @ParameterizedTest
     @MethodSource("versions")

@@ -14,6 +14,7 @@ import org.quorate.testing.Loopback;
 /** The lock files of a killed server, with a pid that another process of its user has by now. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-postgres")
 class StaleLocksTest extends OnPostgresNodes {
     private static final String LOCK = ".s.PGSQL." + Loopback.PORT + ".lock";
 

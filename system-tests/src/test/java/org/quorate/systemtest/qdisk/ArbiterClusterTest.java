@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Two nodes and an arbiter. Logs: {@code target/qdisk}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class ArbiterClusterTest {
     @TempDir
     private Path folder;

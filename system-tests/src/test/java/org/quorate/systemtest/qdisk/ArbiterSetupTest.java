@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.Packages;
  */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class ArbiterSetupTest {
     private static final String SETUP = "quorate setup shop node1 node2 --arbiter node3 -a none -t 70 2>&1";
 

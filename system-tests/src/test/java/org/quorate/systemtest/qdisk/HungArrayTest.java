@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Storage that holds back its answers, as multipath does while all paths are down. Logs: {@code target/qdisk}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class HungArrayTest {
     /** The hosts share their mounts, so it is enabled only after both have cleaned up at their start. */
     private static final String DATA = """

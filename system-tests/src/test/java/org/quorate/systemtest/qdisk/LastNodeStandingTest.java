@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The node that runs the service loses power, again and again. Logs: {@code target/qdisk}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class LastNodeStandingTest {
     @Test
     void fiveNodesSurviveFourFailuresInARow(@TempDir Path folder) throws Exception {

@@ -47,11 +47,13 @@ class MixedReleasesTest {
         }
     }
 
+    @Tag("part-votes")
     @Test
     void upgradesNodeByNodeAndGoesBack() throws Exception {
         upgradeAndGoBack("");
     }
 
+    @Tag("part-votes")
     @Test
     void upgradesNodeByNodeWithAQuorumDisk() throws Exception {
         upgradeAndGoBack(QUORUMD);
@@ -76,6 +78,7 @@ class MixedReleasesTest {
         }
     }
 
+    @Tag("part-votes")
     @Test
     void aHangingManagerOfTheLastReleaseKeepsNoServiceDown() throws Exception {
         cluster.install("");
@@ -92,6 +95,7 @@ class MixedReleasesTest {
         cluster.until("the service's next start", () -> cluster.starts().size() > starts);
     }
 
+    @Tag("part-votes")
     @Test
     void formsTheFirstRecordWithTheLastRelease() throws Exception {
         cluster.install("");
@@ -102,8 +106,8 @@ class MixedReleasesTest {
         assertThat(record(network.a())).isNotEmpty().isEqualTo(record(network.b()));
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void staysOutOfAClusterWithTheFourthReleaseAndSaysWhy() throws Exception {
         cluster.install("");
         var old = List.of(network.a(), network.b());
@@ -137,20 +141,20 @@ class MixedReleasesTest {
         assertThat(cluster.fenced()).isEmpty();
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void startsFromTheFilesOfTheSecondReleaseAndTurnsAwayAForgottenNode() throws Exception {
         startFromFilesAndTurnAway(Releases.SECOND, "0.2.0");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void startsFromTheFilesOfTheThirdReleaseAndTurnsAwayAForgottenNode() throws Exception {
         startFromFilesAndTurnAway(Releases.THIRD, "0.3.0");
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void startsFromTheFilesOfTheFourthReleaseAndTurnsAwayAForgottenNode() throws Exception {
         startFromFilesAndTurnAway(Releases.FOURTH, "0.4.0");
     }

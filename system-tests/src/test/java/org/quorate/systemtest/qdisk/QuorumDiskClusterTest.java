@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Real daemons on a shared disk. Each test has several steps, as booting takes longest. Logs: {@code target/qdisk}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class QuorumDiskClusterTest {
     private static final String STATUS_FILE = " status_file='/run/cluster/status'";
 

@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Sites;
 /** qdiskd reboots only an installed system, so this needs a whole machine. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class QuorumDiskRebootTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Bad devices and configurations, and what qdiskd does to its own node. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class QuorumDiskTroubleTest {
     @TempDir
     private Path folder;

@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.Machines;
 /** Under systemd, updates start and end qdiskd as its unit. The arbiter never answers. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class QuorumDiskUnitTest {
     private static final String ADD = """
             cp /etc/cluster/cluster.conf /tmp/first.conf

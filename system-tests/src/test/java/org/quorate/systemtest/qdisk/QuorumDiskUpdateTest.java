@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Updates add and remove a quorum disk or an arbiter while the service runs, under the init scripts. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-qdisk")
 class QuorumDiskUpdateTest {
     private static final String TWO_NODE = "<cman two_node='1' expected_votes='1'/>";
     private static final String DISK = "<quorumd label='pair' status_file='/run/cluster/status'/>";

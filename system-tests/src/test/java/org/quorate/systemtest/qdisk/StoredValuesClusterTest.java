@@ -77,6 +77,7 @@ class StoredValuesClusterTest {
         }
     }
 
+    @Tag("part-votes")
     @Test
     void staleMajorityWaitsForTheNodeThatWentOnAlone() throws Exception {
         cluster.boot(cluster.hosts());
@@ -99,6 +100,7 @@ class StoredValuesClusterTest {
         awaitCounts();
     }
 
+    @Tag("part-votes")
     @Test
     void upgradesNodeByNodeAndThenStartsWithTwoOfThree() throws Exception {
         for (var host : cluster.hosts()) {
@@ -127,8 +129,8 @@ class StoredValuesClusterTest {
         awaitCounts();
     }
 
+    @Tag("part-upgrades")
     @Test
-    @Tag("release")
     void goesOnFromTheValuesThatTheThirdReleaseHasStored() throws Exception {
         for (var host : cluster.hosts()) {
             DiskCluster.use(host, Releases.tree(Releases.THIRD));

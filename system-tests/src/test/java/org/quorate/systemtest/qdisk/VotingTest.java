@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Quorum moves to a node that has missed what the others did. Logs: {@code target/qdisk}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-votes")
 class VotingTest {
     @TempDir
     private Path folder;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("installed")
 @Tag("packages")
 @Tag("nightly")
+@Tag("part-hardened")
 class HardenedRecipesTest implements RecipeCases {
     @TempDir
     private Path folder;

@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.Page;
 /** Runs every command of the recipes that need no kernel of their own. The logs are in {@code target/recipes}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-recipes")
 class RecipesTest implements RecipeCases {
     @TempDir
     private Path folder;

@@ -13,6 +13,7 @@ import org.quorate.systemtest.kit.Page;
 /** Runs the commands of docs/recovery.md, each section after the loss that it describes. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-recipes")
 class RestoreTest {
     @Test
     void theRecoveryGuideWorksAsWritten(@TempDir Path folder) throws Exception {

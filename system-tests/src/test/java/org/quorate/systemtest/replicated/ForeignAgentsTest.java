@@ -25,6 +25,7 @@ import org.quorate.systemtest.kit.Needs;
  */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-replicated")
 class ForeignAgentsTest {
     private static final String AGENTS = "/usr/lib/ocf/resource.d/heartbeat/";
     /** The package depends on Pacemaker, so it is only unpacked, with {@code dpkg -x}. */

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Needs;
 /** The PostgreSQL rows of docs/dev/hidden-fault-tests.md, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-replicated")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HiddenReplicaFaultsTest {
     private static final String NO_REPLICA = "No replica of db could take over";

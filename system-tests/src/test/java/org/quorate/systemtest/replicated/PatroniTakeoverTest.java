@@ -16,7 +16,7 @@ import org.quorate.systemtest.kit.Page;
 /** Follows docs/recipes/patroni.md there and back, with Debian's Patroni and etcd, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 class PatroniTakeoverTest {
     private static final String CONFIG = """
             scope: db

@@ -28,7 +28,7 @@ import org.quorate.systemtest.kit.Page;
 /** {@code quorate postgres}, and the faults that need a whole cluster. node1 has its data on a disk of its own. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostgresCommandsTest {

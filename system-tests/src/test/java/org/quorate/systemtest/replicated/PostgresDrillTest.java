@@ -17,7 +17,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Drills and patches of three nodes, and then of two, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("drill")
+@Tag("part-walks")
 class PostgresDrillTest {
     private static final int CONTINUE_ELSEWHERE = 5;
 

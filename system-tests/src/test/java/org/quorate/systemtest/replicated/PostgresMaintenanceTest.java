@@ -15,6 +15,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Work by hand on the database of docs/postgresql.md, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-replicated")
 class PostgresMaintenanceTest {
     @Test
     void serversThatAreRestartedAndPromotedDuringAPauseLoseNoCommit(@TempDir Path folder) throws IOException {

@@ -23,6 +23,7 @@ import org.quorate.systemtest.kit.Page;
 /** Routine work on the database of docs/postgresql.md, and its recipe for backups, on one cluster. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-replicated")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostgresOperationTest {

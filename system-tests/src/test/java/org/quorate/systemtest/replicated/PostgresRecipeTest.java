@@ -52,6 +52,7 @@ class PostgresRecipeTest {
 
     @Test
     @Tag("nightly")
+    @Tag("part-replicated")
     void staleReplicasWaitForThePrimaryThatCommittedAlone(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-stale")) {
@@ -76,7 +77,7 @@ class PostgresRecipeTest {
 
     @Test
     @Tag("nightly")
-    @Tag("dba")
+    @Tag("part-dba")
     void aCommandPromotesAStaleReplicaAfterItsPreview(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-forced")) {
@@ -102,6 +103,7 @@ class PostgresRecipeTest {
 
     @Test
     @Tag("nightly")
+    @Tag("part-replicated")
     void losesNoCommitWhenReplicasOrAllNodesGoTogether(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-together")) {
@@ -125,6 +127,7 @@ class PostgresRecipeTest {
 
     @Test
     @Tag("nightly")
+    @Tag("part-replicated")
     void handsOffKeepsTheServersRunningAndTheirRoles(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         try (var nodes = new Nodes(folder, "postgres-hands-off")) {

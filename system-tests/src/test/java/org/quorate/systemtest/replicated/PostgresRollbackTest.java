@@ -16,7 +16,7 @@ import org.quorate.systemtest.kit.Page;
 /** A cold copy of the primary is put back: first as docs/postgresql.md says, and then without telling the cluster. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 class PostgresRollbackTest {
     @Test
     void anOldCopyBecomesTheDatabaseOnlyByOrder(@TempDir Path folder) throws IOException {

@@ -26,7 +26,7 @@ import org.quorate.systemtest.kit.Violations;
  */
 @Tag("installed")
 @Tag("nightly")
-@Tag("storm")
+@Tag("part-dbstorm")
 class PostgresStormTest {
     private static final String POSTMASTER = "$(head -n 1 " + DATA + "/postmaster.pid)";
     private static final String SUPERVISOR = "$(cat /run/quorate-postgres/main/supervisor)";

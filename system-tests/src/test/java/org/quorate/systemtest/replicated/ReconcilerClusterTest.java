@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Orders and placement on three nodes with default settings. The cases share the cluster, and build on each other. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-replicated")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReconcilerClusterTest {

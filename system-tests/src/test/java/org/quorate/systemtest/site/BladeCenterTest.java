@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Sites;
 /** Drives the management module by the fence agent that the distribution brings, from blade 2. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class BladeCenterTest {
     private static final Path AGENT = Path.of("/usr/sbin/fence_bladecenter");
     private static final Duration LIMIT = Duration.ofSeconds(60);

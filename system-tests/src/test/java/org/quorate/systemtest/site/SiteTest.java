@@ -22,6 +22,7 @@ import org.quorate.systemtest.kit.Sites;
 
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class SiteTest {
     @TempDir
     private Path folder;

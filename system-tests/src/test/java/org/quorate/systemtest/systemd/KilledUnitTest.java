@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Machines;
 /** A systemd unit whose regular check is an hour away, so that only the watch on its main process can notice a kill. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class KilledUnitTest {
     private static final String UNITS = """
             for unit in killed beside; do

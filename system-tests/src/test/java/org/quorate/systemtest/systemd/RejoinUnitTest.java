@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.Machines;
 /** cmand dies on both nodes, so that nobody can fence, and {@code quorate-rejoin.service} brings them back. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class RejoinUnitTest {
     @Test
     void nodesReturnUnlessCmanIsStopped(@TempDir Path folder) throws IOException {

@@ -10,6 +10,7 @@ import org.quorate.systemtest.kit.Machines;
 /** cmand's unit leaves a reset timer running. This cluster has no watchdog, so the test writes the deadline. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class ResetTimerUnitTest {
     @Test
     void resetsTheNodeAfterTheWholeUnitWasKilled(@TempDir Path folder) throws IOException {

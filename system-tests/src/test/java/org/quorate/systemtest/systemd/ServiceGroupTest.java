@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.Machines;
 /** A script's daemon under systemd inherits nothing that protects rgmanager, and outlives a hung one. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class ServiceGroupTest {
     private static final String SCRIPT = """
             cat > /etc/plain <<'END'

@@ -36,6 +36,7 @@ import org.quorate.systemtest.kit.Machines;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class SystemdTest {
     private static final List<String> DAEMONS = List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager");
     /** The stand-ins for what services need; see the site's {@code /etc/boot}. */

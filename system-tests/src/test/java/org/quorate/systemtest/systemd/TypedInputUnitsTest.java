@@ -13,6 +13,7 @@ import org.quorate.systemtest.kit.Machines;
 /** Settings from Windows, Chinese names and a flood of output, on nodes that systemd runs. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-operation")
 class TypedInputUnitsTest {
     @Test
     void nodesTakeInputAsPeopleTypeIt(@TempDir Path folder) throws IOException {

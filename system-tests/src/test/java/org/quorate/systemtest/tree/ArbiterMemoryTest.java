@@ -31,6 +31,7 @@ import org.quorate.wire.arbiter.NodeEnd;
 /** The memory of the installed arbiter while 100 clusters of two nodes write once a second. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class ArbiterMemoryTest {
     private static final int CLUSTERS = 100;
     private static final int SECONDS = Integer.getInteger("quorate.seconds", 60);

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Daemons and commands of an installed tree start, whatever a power cut has left of their copy and their caches. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class PowerCutTest {
     private static final String CCSD = "ccsd " + Version.NUMBER;
     private static final String PRELUDE = """

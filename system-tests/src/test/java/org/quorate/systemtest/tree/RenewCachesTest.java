@@ -12,6 +12,7 @@ import org.quorate.systemtest.kit.Machines;
 /** renew-caches on an installed machine, with a few lines of shell in place of the training run. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-nodes")
 class RenewCachesTest {
     private static final String TRAINING = """
             mkdir /var/training; cd /var/training

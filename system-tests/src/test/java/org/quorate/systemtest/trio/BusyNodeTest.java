@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-alone")
 class BusyNodeTest {
     private static final String CONF = """
             <cluster name="trio" config_version="1">

@@ -25,6 +25,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Ordinary events on three nodes with only watchdogs. The logs are in {@code target/healthy-nodes}. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class HealthyNodesTest {
     private static final String CONF = """
             <cluster name="trio" config_version="1">

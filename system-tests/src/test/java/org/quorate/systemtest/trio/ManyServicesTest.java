@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-alone")
 class ManyServicesTest {
     @TempDir
     private Path folder;

@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("installed")
 @Tag("alone")
 @Tag("nightly")
+@Tag("part-alone")
 class ManyUpdatesTest {
     private static final int UPDATES = 51;
 

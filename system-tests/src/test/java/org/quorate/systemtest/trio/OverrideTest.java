@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Violations;
  */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class OverrideTest {
     private static final String CONF = """
             <cluster name="trio" config_version="1">

@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Violations;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class RecoveryTest {
     @TempDir
     private static Path folder;

@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
  */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trio")
 class ResumedNodeTest {
     private static final String FENCE = "<fence><method name=\"1\"><device name=\"storage\"/></method></fence>";
     private static final String CONF = """

@@ -27,7 +27,7 @@ import org.quorate.demo.site.Links;
  */
 @Tag("installed")
 @Tag("nightly")
-@Tag("storm")
+@Tag("part-storm")
 class StormTest {
     private static final List<String> SERVICES =
             List.of("db", "web", "app", "log", "mail", "cold", "again", "away", "off", "parts", "vm:guest", "vm:still");

@@ -26,6 +26,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Three nodes without fence devices, whose watchdogs really reset them. The logs are in {@code target/watchdog}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("installed")
+@Tag("part-trio")
 class WatchdogTest {
     private static final String WATCHDOG = "<fence_daemon watchdog=\"/run/watchdog\" watchdog_timeout=\"4\"/>";
     private static final String CONF = """

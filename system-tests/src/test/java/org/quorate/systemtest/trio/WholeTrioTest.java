@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Build;
 
 /** Adds the rarer subjects. They run among the others, because a case begins where the one before it has ended. */
 @Tag("nightly")
+@Tag("part-services")
 class WholeTrioTest extends TrioTest implements VmCases, SafetyCases, FailedStartCases, ImportCases, CentralCases,
         LockAndFreezeCases, RollingUpdateCases {
     @Test

@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Two nodes and a service that needs an agent of somebody's own, which only the second one has. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class AgentTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SERVICE = """

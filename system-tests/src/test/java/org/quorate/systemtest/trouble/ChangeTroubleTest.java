@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Three nodes, and changes of cluster.conf that would harm the cluster that runs. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class ChangeTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

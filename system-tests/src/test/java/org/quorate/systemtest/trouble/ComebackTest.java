@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Nodes started by the init scripts get into states that fencing cannot end, and come back by themselves. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class ComebackTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
 

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** A daemon that cannot start for what cluster.conf, the key or the command line say. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class ConfigurationTroubleTest {
     private static final String NODES = "<clusternodes>\n<clusternode name=\"10.77.0.1\" nodeid=\"1\"/>\n";
 

@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Daemons that are started twice, told to end, killed, and started again. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class DaemonTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

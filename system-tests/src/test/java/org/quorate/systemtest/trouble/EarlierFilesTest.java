@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Two nodes start with what release 0.3.0 may leave: a cluster.conf that is refused today, and logs open to all. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class EarlierFilesTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int GROUP = 4711;

@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** A node starts before its address, its link or its ccsd is ready. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class EarlyStartTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

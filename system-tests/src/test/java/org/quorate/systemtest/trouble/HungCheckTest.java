@@ -21,6 +21,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Two nodes without nodeid, and two services that only the second may run. One of them, or its manager, hangs. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class HungCheckTest {
     /** Well below the minute after which a check times out. */
     private static final Duration LIMIT = Duration.ofSeconds(30);

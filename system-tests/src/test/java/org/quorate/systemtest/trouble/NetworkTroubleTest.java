@@ -24,6 +24,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Network trouble between cmands: firewalls, no multicast, a cable that is out, strangers. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class NetworkTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path RULES = Build.HOME.resolve("docs/network.md");

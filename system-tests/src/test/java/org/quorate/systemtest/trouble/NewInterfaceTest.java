@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** The cluster's interface is deleted and created again with the same name and address, as a network restart does. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class NewInterfaceTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String BRIDGE = """

@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.SwitchPort.Fault;
 /** A node whose first interface has no address, as network managers leave one without a carrier. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class OnlySecondLinkTest {
     @Test
     void theNodeJoinsKeepsItsOnlyLinkAndUsesTheAddressWhenItComes(

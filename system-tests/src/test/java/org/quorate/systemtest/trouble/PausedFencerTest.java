@@ -17,6 +17,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** The cmand of a node that fences is paused after it has asked the other members to confirm its epoch. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class PausedFencerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String CONF = """

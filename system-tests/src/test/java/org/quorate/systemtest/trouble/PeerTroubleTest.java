@@ -20,6 +20,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** The configurations that a starting ccsd adopts from a peer, and those it refuses. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class PeerTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

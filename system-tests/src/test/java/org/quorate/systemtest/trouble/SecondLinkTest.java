@@ -24,6 +24,7 @@ import org.quorate.systemtest.kit.SwitchPort.Fault;
 /** Real nodes on two networks. It bounds the waits for locks, so no other cluster may run beside it. */
 @Tag("installed")
 @Tag("alone")
+@Tag("part-alone")
 class SecondLinkTest {
     private static final Duration TOKEN = Duration.ofSeconds(4);
     private static final String TOTEM = "<totem token=\"4000\"/>";

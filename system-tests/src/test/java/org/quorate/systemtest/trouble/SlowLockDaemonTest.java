@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** Two dlmds. A round of their roll call lasts 2 s. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class SlowLockDaemonTest {
     private static final Duration LIMIT = Duration.ofSeconds(40);
     /** More than the three rounds after which a known dlmd is removed, and less than a new one gets. */

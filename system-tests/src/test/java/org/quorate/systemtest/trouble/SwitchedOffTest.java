@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 /** A member that is off, by itself or by fence_node, is fenced once. Only one that was on is switched on. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class SwitchedOffTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Far longer than all that has to be done. */

@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Another program has ccsd's port when ccsd starts. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class TakenPortTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     /** Holds the port in the given way until the pipe is opened. It leaves no TIME_WAIT behind. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The token timeout of a running cluster is raised and lowered by updates. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class TokenChangeTest {
     /** Longer than cmand or dlmd tolerate with the short timeout, and far shorter than the long one. */
     private static final Duration PAUSE = Duration.ofSeconds(9);

@@ -23,6 +23,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
  */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class UpdateTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -14,6 +14,7 @@ import org.quorate.systemtest.kit.Needs;
 /** Updates of cluster.conf while a victim still runs a service, and a power cut that one node does not survive. */
 @Tag("installed")
 @Tag("nightly")
+@Tag("part-trouble")
 class VictimTroubleTest {
     private static final String START = "/etc/init.d/cman start && /etc/init.d/rgmanager start";
     private static final String AGENT = "/usr/sbin/fence_bladecenter";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Tag("installed")
 @Tag("nightly")
-@Tag("vm")
+@Tag("part-vm")
 class ConfinedNodeTest {
     /** fapolicyd gets the packages' files as a list, since Debian's cannot read dpkg's database. */
     private static final String INSTALL = """

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Tag("installed")
 @Tag("nightly")
-@Tag("vm")
+@Tag("part-vm")
 class RealKernelTest {
     /** Maven reports a failure only at the end of the hour. */
     @RegisterExtension

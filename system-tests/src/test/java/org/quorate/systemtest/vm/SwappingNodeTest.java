@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Tag("installed")
 @Tag("nightly")
-@Tag("vm")
+@Tag("part-vm")
 class SwappingNodeTest {
     private static final String START = """
             set -e
