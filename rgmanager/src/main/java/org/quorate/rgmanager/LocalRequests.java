@@ -141,7 +141,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         }
     }
 
-    /** The same for the facts. */
+    /** Answers a question for the services' facts. The client may be gone. */
     void answer(long question, ServiceFacts facts) {
         var asked = open.remove(question);
         if (asked != null) {
@@ -150,7 +150,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         }
     }
 
-    /** The same for the resources. */
+    /** Answers a question for the resources' states. The client may be gone. */
     void answer(long question, List<ResourceFact> resources) {
         var asked = open.remove(question);
         if (asked != null) {

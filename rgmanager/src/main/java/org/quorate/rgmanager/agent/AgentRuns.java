@@ -51,7 +51,7 @@ public final class AgentRuns implements AutoCloseable {
         this(folder, logs, Optional.empty());
     }
 
-    /** The same with a guard, which may answer in place of an agent. */
+    /** Creates a runner with a guard, which may answer in place of an agent. */
     public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard) {
         this.folder = folder;
         this.guard = guard;

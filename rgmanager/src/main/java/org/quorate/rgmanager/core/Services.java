@@ -28,9 +28,9 @@ import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.order.JointShutdown;
 import org.quorate.rgmanager.core.order.OrderCalls;
 import org.quorate.rgmanager.core.order.OrderRequests;
-import org.quorate.rgmanager.core.order.Orders;
 import org.quorate.rgmanager.core.order.RequestRouter;
 import org.quorate.rgmanager.core.order.Settling;
+import org.quorate.rgmanager.core.order.StoredOrders;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -66,7 +66,7 @@ import org.quorate.wire.pulse.PulseQuestion;
  * <p>One thread owns it; nothing in it blocks.
  */
 public final class Services {
-    /** A configuration that comes at a bad moment is looked at again so much later. */
+    /** The delay after which a postponed configuration is offered again. */
     private static final Duration CONFIGURED_AGAIN = Duration.ofSeconds(1);
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
 
@@ -77,7 +77,7 @@ public final class Services {
     private final EventMaster events;
     private final RequestRouter router;
     private final RecordUpdates records;
-    private final Orders orders;
+    private final StoredOrders orders;
     private final Answers answers;
     private final Reconfiguration reconfiguration;
     private final ManagerLifecycle part;
@@ -126,7 +126,7 @@ public final class Services {
         facts = new Facts(context, replication);
         probes = new Probes(context, workers, replication.attributes());
         readiness = new Readiness(context, replication.attributes());
-        orders = new Orders(context, replication.attributes());
+        orders = new StoredOrders(context, replication.attributes());
         answers = new Answers(context, orders);
         reconciler = new Reconciler(context, workers, peerCalls, events, replication, readiness);
         router = new RequestRouter(context, workers, peerCalls, events, replication, answers, probes, readiness);
@@ -159,7 +159,7 @@ public final class Services {
         return this;
     }
 
-    /** Takes what happened, and gives what is to be done. */
+    /** Handles one event, and returns the effects to carry out. */
     public List<ServicesEffect> on(ServicesEvent event, Moment now) {
         context.at(now);
         switch (event) {
@@ -436,7 +436,7 @@ public final class Services {
         // Before the first epoch, or without its lock, nothing can be written of a service that would have to stop.
         boolean tooEarly = workers.holdsAny() && !context.members().isKnown() || !handsOff.unlocked().isEmpty();
         if (workers.inEmergency() || part.is(Phase.CLEANING) || tooEarly) {
-            // Whatever is being stopped is stopped as it was started.
+            // A running stop has to finish by the configuration that started the service.
             context.wake(CONFIGURED_AGAIN, new ServicesEvent.Configured(next));
         } else {
             reconfiguration.begin(next);

@@ -35,7 +35,7 @@ final class DTestSession {
     private final boolean graph;
     private final PrintStream out;
     private DependencyState situation;
-    private Plan plan;
+    private RepairPlan plan;
 
     /**
      * Begins one.
@@ -51,7 +51,7 @@ final class DTestSession {
         this.graph = graph;
         this.out = out;
         situation = DependencyState.initial(scene);
-        plan = new Plan(List.of(), 0, situation);
+        plan = new RepairPlan(List.of(), 0, situation);
     }
 
     void greet() {
@@ -72,7 +72,7 @@ final class DTestSession {
             case "reslist" -> out.print(resources);
             case "check" -> out.print(situation.verdict());
             case "calc" -> {
-                plan = Plan.from(situation);
+                plan = RepairPlan.from(situation);
                 out.print(plan.description());
             }
             case "apply" -> apply();
@@ -155,7 +155,7 @@ final class DTestSession {
 
     /** Shows what a start would take, unless it cannot be had without breaking a rule. */
     private void transitionTo(DependencyState wanted) {
-        Plan needed = Plan.from(wanted);
+        RepairPlan needed = RepairPlan.from(wanted);
         out.print(needed.result().score() < 0 ? "No, thanks.\n" : needed.description());
     }
 
@@ -169,10 +169,10 @@ final class DTestSession {
     /** Nothing is checked: the situation may have changed since the plan was made. */
     private void apply() {
         out.print(plan.operations());
-        for (Plan.Move move : plan.moves()) {
+        for (RepairPlan.Move move : plan.moves()) {
             situation = situation.with(move.service(), move.node());
         }
         out.println("Applied " + plan.moves().size() + " operations");
-        plan = new Plan(List.of(), 0, situation);
+        plan = new RepairPlan(List.of(), 0, situation);
     }
 }

@@ -138,7 +138,7 @@ final class Rehearsal {
         join(nodes, StoredAttributes.NONE);
     }
 
-    /** The same with these values on their disks. */
+    /** Starts these nodes together, with these stored attributes on their disks. */
     void join(Collection<Integer> nodes, StoredAttributes stored) {
         for (int node : nodes) {
             membership.join(node);

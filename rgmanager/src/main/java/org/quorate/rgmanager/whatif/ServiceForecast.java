@@ -51,7 +51,7 @@ public final class ServiceForecast {
         this(running, now, OldDefinitions.NONE, draft, lacking);
     }
 
-    /** The same where services have missed updates. */
+    /** Prepares the state before the losses, for a cluster in which services have missed updates. */
     public ServiceForecast(ServiceConfiguration running, ManagerSnapshot now, OldDefinitions old,
             Optional<ServiceConfiguration> draft, Map<String, List<String>> lacking) {
         var cluster = new Rehearsal(running, now.withoutRemoved(running, draft.orElse(running)), old, 0);

@@ -16,7 +16,7 @@ public enum ProbePurpose {
     ROUTINE,
     /** A status check of resources that cannot be active here, which shows whether their agents ever say so. */
     CALIBRATION,
-    /** The same so late that somebody may have started them by hand. */
+    /** A calibration so late that somebody may have started the resources by hand. */
     LATE_CALIBRATION,
     /** The owner's look at the identities of its disks, volume groups and VM. It is never sent. */
     IDENTITY;

@@ -105,7 +105,7 @@ public final class ReplicatedRecords {
         }
     }
 
-    /** The same for all services. */
+    /** Ends, for all services, each stop that lasts until a change. */
     public void resumeAll() {
         List.copyOf(records.keySet()).forEach(this::resume);
     }

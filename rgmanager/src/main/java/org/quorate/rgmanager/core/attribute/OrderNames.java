@@ -91,7 +91,7 @@ public final class OrderNames {
                         .map(path -> unmanaged(to + path.substring(from.text().length()))));
     }
 
-    /** The same for a ban from a node. */
+    /** The name that a ban from one node would have for another node; empty if it is no ban from the first. */
     public static Optional<String> renamed(String name, int from, int to) {
         return Ban.of(name).filter(ban -> ban.node() == from).map(ban -> new Ban(ban.service(), to).name());
     }

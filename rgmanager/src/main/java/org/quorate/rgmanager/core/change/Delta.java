@@ -129,7 +129,7 @@ public final class Delta {
         now.stream().filter(after -> !found.contains(after)).forEach(after -> after.mark(Mark.NEEDSTART));
     }
 
-    /** The same for all nodes that can {@link #meet}: the type, and the name unless that can be reconfigured. */
+    /** A key shared by all nodes that can {@link #meet}: the type, and the name unless that can be reconfigured. */
     private static String fixedName(TreeNode node) {
         Resource resource = node.resource();
         var first = resource.attributes().getFirst().rule();

@@ -5,7 +5,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.worker.Workers;
 
-/** All that a manager knows at one moment as text, for those who look for a fault. */
+/** A manager's whole state as text, for debugging. */
 public final class Dump {
     private final CoreContext context;
     private final Workers workers;

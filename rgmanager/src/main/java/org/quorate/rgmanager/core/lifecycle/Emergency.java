@@ -12,9 +12,9 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Workers;
 
-/** The cluster may not act any more, or is gone: everything that runs here is stopped, in time or by a reboot. */
+/** The stop of all local services after a loss of quorum or of cmand. If it is late or fails, the node reboots. */
 public final class Emergency {
-    /** What is not stopped by then is stopped by a reboot. */
+    /** The node reboots if a service has not stopped within this time. */
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final CoreContext context;
@@ -42,7 +42,7 @@ public final class Emergency {
         this.lifecycle = lifecycle;
     }
 
-    /** Stops everything. */
+    /** Begins the emergency stop of all local services. */
     public void declare(String why) {
         if (lifecycle.is(Phase.ENDED) || lifecycle.is(Phase.CLEANING)) {
             return;
@@ -70,7 +70,7 @@ public final class Emergency {
         overIfStopped();
     }
 
-    /** A service was stopped, or could not be. */
+    /** Takes the result of one service's emergency stop. */
     public void stopped(ServiceName service, boolean success) {
         if (!success) {
             context.put(new ServicesEffect.Reboot("service " + service + " could not be stopped without quorum"));
@@ -88,7 +88,7 @@ public final class Emergency {
         lifecycle.waits();
     }
 
-    /** It takes too long. */
+    /** Reboots the node if the emergency with this number has not ended at its deadline. */
     public void late(long number) {
         if (lifecycle.is(Phase.EMERGENCY) && number == count) {
             context.put(new ServicesEffect.Reboot(

@@ -14,7 +14,7 @@ import org.quorate.rgmanager.core.agreement.ReportCollection;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.order.HandsOffNode;
-import org.quorate.rgmanager.core.order.Orders;
+import org.quorate.rgmanager.core.order.StoredOrders;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.recovery.EventMaster;
@@ -41,7 +41,7 @@ public final class EpochSync {
     private final RecordUpdates records;
     private final ManagerLifecycle lifecycle;
     private final Reconciler reconciler;
-    private final Orders orders;
+    private final StoredOrders orders;
     private final EventMaster events;
     private final Maintenance maintenance;
     private final Notices notices;
@@ -53,7 +53,7 @@ public final class EpochSync {
     private final SortedSet<ServiceName> adopted = new TreeSet<>();
     /** The managers of the last agreement, with their join numbers; empty while {@link #fresh}. */
     private final SortedMap<Integer, Long> known = new TreeMap<>();
-    /** Those of them whose node has been no member since. */
+    /** The managers in {@link #known} whose node has left the cluster since that agreement. */
     private final SortedSet<Integer> departed = new TreeSet<>();
     /** The reports of the current epoch; empty until this manager has sent its own. */
     private Optional<ReportCollection> exchange = Optional.empty();
@@ -61,12 +61,12 @@ public final class EpochSync {
     private boolean fresh = true;
     /** Whether this manager has ever agreed with another one outside a takeover; never reset. */
     private boolean met;
-    /** Whether it may send summaries at all. */
+    /** Whether this manager may send a summary in place of its whole report; false in a rehearsal. */
     private boolean summarizes = true;
 
     public EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,
             ManagerLifecycle lifecycle, Reconciler reconciler, EventMaster events, Maintenance maintenance,
-            Replication replication, Orders orders, HandsOffNode handsOff, Probes probes, Readiness readiness) {
+            Replication replication, StoredOrders orders, HandsOffNode handsOff, Probes probes, Readiness readiness) {
         this.readiness = readiness;
         this.probes = probes;
         this.handsOff = handsOff;
@@ -87,12 +87,12 @@ public final class EpochSync {
         summarizes = false;
     }
 
-    /** This still runs here, though this manager has told nobody yet. */
+    /** Notes an adopted service, which this manager has not reported to the others yet. */
     void stillRuns(ServiceName service) {
         adopted.add(service);
     }
 
-    /** An epoch is in force that may act: what was agreed before is to be agreed on anew. */
+    /** Begins the exchange of reports in a quorate epoch. */
     public void begin() {
         if (lifecycle.is(Phase.JOINING) && context.members().takesPart()) {
             lifecycle.enter(Phase.MEMBER);
@@ -121,7 +121,7 @@ public final class EpochSync {
         return departed.contains(node) || !context.members().isMember(node);
     }
 
-    /** Another epoch is in force: nothing that was said before counts. */
+    /** Enters a new epoch. The reports of the last one no longer count. */
     public void install(Epoch epoch) {
         if (epoch.quorate() && context.members().isKnown() && !context.members().quorate()) {
             context.report(Weight.EVENT, "Quorum Regained", "");
@@ -149,7 +149,7 @@ public final class EpochSync {
         replication.forget();
     }
 
-    /** Whether something told in an epoch is to be heard. */
+    /** Whether a message that was sent in this epoch is to be processed. */
     public boolean hears(long epoch) {
         return epoch == context.members().epoch() && exchange.isPresent();
     }
@@ -178,7 +178,7 @@ public final class EpochSync {
                 context.attributes().reservations().nodes()::contains, context.central());
         handsOff.agreed(complete.wallSeconds());
         notices.agreed(complete);
-        // A member that is new knows nothing of before, and what it hears of first is nothing that changed.
+        // A new member has no earlier records, so the first ones that it hears are no changes.
         concluded.stream().map(ReportExchange.Conclusion::service).filter(before::containsKey)
                 .forEach(s -> {
                     notices.changed(before.get(s), context.record(s));
@@ -196,7 +196,7 @@ public final class EpochSync {
         var stillHere = List.copyOf(adopted);
         adopted.clear();
         stillHere.forEach(s -> workers.of(s).accept(Job.afterAdoption()));
-        // What was found to have ended needs a place as well, though the managers are the same.
+        // A service that was found to have ended needs a place too, even if the managers are the same.
         events.agreed(complete, !concluded.isEmpty());
         tellOfMembers(complete.managers());
         known.clear();
@@ -207,7 +207,7 @@ public final class EpochSync {
         }
     }
 
-    /** Who came or went since the last agreement: a manager that was started anew did both. */
+    /** Reports the managers that came or went since the last agreement. A restarted one did both. */
     private void tellOfMembers(SortedMap<Integer, Long> present) {
         known.forEach((node, joining) -> {
             if (!joining.equals(present.get(node))) {
@@ -224,7 +224,7 @@ public final class EpochSync {
         });
     }
 
-    /** Who knows most tells those who know less; what is decided meanwhile is numbered behind it. */
+    /** The best-informed manager sends its decisions to the others. New decisions are numbered after those. */
     private void learnHistory(ReportExchange complete) {
         complete.numbers().forEach(context.history()::reached);
         complete.historians().forEach((service, node) -> {
@@ -240,7 +240,7 @@ public final class EpochSync {
         new Decisions(context).conclude(service, what, why, complete.wallSeconds());
     }
 
-    /** Nothing that was agreed on counts any more: this manager is like one that has just started. */
+    /** Forgets the last agreement, so that this manager is like one that has just started. */
     void forget() {
         fresh = true;
         known.clear();

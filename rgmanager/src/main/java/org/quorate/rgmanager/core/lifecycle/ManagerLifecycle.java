@@ -50,13 +50,13 @@ public final class ManagerLifecycle {
         return endWhy;
     }
 
-    /** It is to end once nothing runs here any more. */
+    /** Marks this manager to end as soon as no service runs here. */
     public void isToEnd(String why) {
         endWhy = Optional.of(why);
         context.end();
     }
 
-    /** cmand or dlmd went away under it: its end is not in order. */
+    /** Notes that cmand or dlmd went away, so this manager's end is not an orderly one. */
     public void isLost(String why) {
         lost = true;
         isToEnd(why);
@@ -88,7 +88,7 @@ public final class ManagerLifecycle {
         }
     }
 
-    /** Stops what it runs, so that others take it over; it ends once nothing runs here. */
+    /** Stops the local services, so that other members take them over, and then ends this manager. */
     public void leave() {
         context.tell(new GroupMessage.Exiting());
         for (var service : workers.services()) {
@@ -103,7 +103,7 @@ public final class ManagerLifecycle {
         workers.each(Worker::lookAtLock);
     }
 
-    /** Has left as soon as nothing runs here. */
+    /** Ends a leaving manager once no service runs here. */
     public void endIfLeft() {
         if (phase == Phase.LEAVING && context.agreed() && workers.isIdle()) {
             end("nothing runs here any more");

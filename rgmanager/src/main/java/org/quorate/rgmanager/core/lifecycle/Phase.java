@@ -1,19 +1,19 @@
 package org.quorate.rgmanager.core.lifecycle;
 
-/** How far this manager's part in the cluster goes. */
+/** The phases of a manager, from its start to its end. */
 public enum Phase {
-    /** It does not know yet what was left behind on this node, or is stopping that. */
+    /** The manager is finding out what its predecessor left on this node, or is stopping that. */
     CLEANING,
-    /** It could take part, and waits for quorum and for the fence domain. */
+    /** The manager waits for quorum and for the fence domain. */
     WAITING,
-    /** It has asked to take part. */
+    /** The manager has asked to join the others. */
     JOINING,
-    /** It takes part. */
+    /** The manager has joined the others. */
     MEMBER,
-    /** It stops everything since the cluster may not act any more. */
+    /** The manager is stopping all services, because quorum is lost. */
     EMERGENCY,
-    /** It stops what it runs and ends. */
+    /** The manager is stopping its services in order to end. */
     LEAVING,
-    /** It has nothing to do any more. */
+    /** The manager has ended. */
     ENDED
 }

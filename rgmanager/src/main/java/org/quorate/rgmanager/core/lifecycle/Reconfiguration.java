@@ -51,7 +51,7 @@ import org.quorate.time.Moment;
  * it waits only for them.
  */
 public final class Reconfiguration {
-    /** A change that has waited this long says for what. */
+    /** After this time, a change that still waits reports what it waits for. */
     private static final Duration SLOW = Duration.ofSeconds(5);
     /** A report names so many services, and goes into the history of so many. */
     private static final int FEW = 10;
@@ -70,7 +70,7 @@ public final class Reconfiguration {
     private String reported = "";
     /** The difference between the old configuration and {@link #next}; present from the first change on. */
     private Optional<ServiceDelta> delta = Optional.empty();
-    /** The job of each service that the current phase waits for; empty in phase NONE. */
+    /** The job of each service that the current stage waits for; empty in stage NONE. */
     private final SortedMap<ServiceName, ServiceRequest> awaited = new TreeMap<>();
     /** Those of {@link #awaited} not passed to their workers yet; empty between events. */
     private final SortedMap<ServiceName, ServiceRequest> notGivenOut = new TreeMap<>();
@@ -83,10 +83,10 @@ public final class Reconfiguration {
     /** The target of the current or last change, in use from UP on; null before the first. */
     private ServiceConfiguration next;
     /** Goes NONE, DOWN, UP, NONE; an emergency resets it. */
-    private Phase phase = Phase.NONE;
+    private Stage stage = Stage.NONE;
     private final Watchlist toFree;
 
-    private enum Phase { NONE, DOWN, UP }
+    private enum Stage { NONE, DOWN, UP }
 
     /**
      * Nothing is going on.
@@ -100,18 +100,18 @@ public final class Reconfiguration {
         this.inUse = inUse;
         this.context = context;
         this.workers = workers;
-        toFree = context.changes().watch("stopped for a change", service -> phase == Phase.NONE && context.agreed()
+        toFree = context.changes().watch("stopped for a change", service -> stage == Stage.NONE && context.agreed()
                 && stopped.containsKey(service) && stopped.get(service) != context.members().epoch());
     }
 
-    /** Another configuration is in force; of several the last counts. */
+    /** Takes a new configuration. If several arrive before the change begins, the last one counts. */
     public void begin(ServiceConfiguration configuration) {
         if (configuration.version() < latest()) {
-            // It came at a bad moment and was put off; meanwhile a later one has come.
+            // This configuration was postponed, and a later one has arrived meanwhile.
             return;
         }
         wanted = Optional.of(configuration);
-        if (phase == Phase.NONE) {
+        if (stage == Stage.NONE) {
             prepare();
         }
     }
@@ -135,7 +135,7 @@ public final class Reconfiguration {
 
     /** The services that the change waits for. */
     private Stream<ServiceName> obstacles() {
-        return phase != Phase.NONE ? awaited.keySet().stream() : held().stream().filter(this::isInTheWay);
+        return stage != Stage.NONE ? awaited.keySet().stream() : held().stream().filter(this::isInTheWay);
     }
 
     private boolean isInTheWay(ServiceName service) {
@@ -147,7 +147,7 @@ public final class Reconfiguration {
         if (scope.isEmpty() || waitingSince.until(context.now()).compareTo(SLOW) < 0) {
             return;
         }
-        String what = "postpone version " + (phase == Phase.NONE ? wanted.orElseThrow() : next).version() + " on "
+        String what = "postpone version " + (stage == Stage.NONE ? wanted.orElseThrow() : next).version() + " on "
                 + context.nameOf(context.self());
         var obstacles = obstacles().map(ServiceName::text).toList();
         String why = "it waits for the agents of " + obstacles.stream().limit(FEW).collect(Collectors.joining(", "))
@@ -165,18 +165,18 @@ public final class Reconfiguration {
 
     /** Whether a configuration waits, or is being taken into use. */
     public boolean isUnderWay() {
-        return wanted.isPresent() || phase != Phase.NONE;
+        return wanted.isPresent() || stage != Stage.NONE;
     }
 
     private int latest() {
-        int coming = phase == Phase.NONE ? 0 : next.version();
+        int coming = stage == Stage.NONE ? 0 : next.version();
         return Math.max(wanted.map(ServiceConfiguration::version).orElse(0),
                 Math.max(coming, context.configuration().version()));
     }
 
-    /** Something happened: perhaps nothing is under way any more that a change would disturb. */
+    /** Begins the wanted change once no job is in its way. */
     public void look() {
-        if (phase == Phase.NONE && scope.isPresent() && obstacles().findAny().isEmpty()) {
+        if (stage == Stage.NONE && scope.isPresent() && obstacles().findAny().isEmpty()) {
             down();
         }
         free();
@@ -186,7 +186,7 @@ public final class Reconfiguration {
         assert awaited.isEmpty() : "a change begins while the last one waits for " + awaited;
         next = wanted.orElseThrow();
         wanted = Optional.empty();
-        phase = Phase.DOWN;
+        stage = Stage.DOWN;
         context.say(Weight.EVENT, "applying configuration version " + next.version());
         var old = context.configuration();
         var marks = new ServiceDelta(old, next);
@@ -196,7 +196,7 @@ public final class Reconfiguration {
             if (remains(record) || isLockedLeftover(record)) {
                 workers.of(service).keepConfiguration();
             } else if (record.owner() != context.self()) {
-                // Nothing of it runs here: its owner knows what it runs by.
+                // The service does not run here, and its owner knows which configuration it runs by.
                 continue;
             } else if (marks.rolls(service)) {
                 workers.of(service).keepConfiguration();
@@ -217,12 +217,12 @@ public final class Reconfiguration {
         giveOut();
     }
 
-    /** Who froze a service works on what it is made of, and wants nothing of it stopped or started. */
+    /** An administrator works on a frozen service, so a change must not stop or start any of its resources. */
     private static boolean leftFrozen(ServiceRecord record) {
         return record.frozen();
     }
 
-    /** What a stop left here can be stopped only by the configuration that knows it. */
+    /** Resources that a failed stop left here can be stopped only by the configuration that has them. */
     private boolean remains(ServiceRecord record) {
         return record.is(FAILED) && record.lastOwner() == context.self();
     }
@@ -243,7 +243,7 @@ public final class Reconfiguration {
         context.say(Weight.DETAIL, request.words() + " of " + service + ": " + why);
     }
 
-    /** All are known before the first may end. */
+    /** Passes the jobs to their workers. All are registered before, since the first may end at once. */
     private void giveOut() {
         var jobs = new TreeMap<>(notGivenOut);
         notGivenOut.clear();
@@ -256,21 +256,21 @@ public final class Reconfiguration {
                 "version " + next.version() + " of the configuration");
     }
 
-    /** A job is over that this may have waited for. */
+    /** Takes the result of a job that the change may be waiting for. */
     public void ended(ServiceName service, Job job, ServiceResult result) {
         if (!job.isForChange() || awaited.get(service) != job.request()) {
             return;
         }
         awaited.remove(service);
-        if (phase == Phase.DOWN && remains(context.record(service))) {
-            // The next configuration does not know what is left of it.
+        if (stage == Stage.DOWN && remains(context.record(service))) {
+            // The next configuration lacks the resources that are left running.
             workers.of(service).keepConfiguration();
         }
         if (job.request() == STOP) {
             stopped.put(service, 0L);
         }
         if (job.request() == CONDITIONAL_STOP && result != ServiceResult.SUCCESS) {
-            // What is not stopped by the configuration that knows it would never be.
+            // Only the old configuration can stop these resources.
             await(service, STOP, "one of its resources could not be stopped");
             giveOut();
         } else {
@@ -282,7 +282,7 @@ public final class Reconfiguration {
         if (!awaited.isEmpty()) {
             return;
         }
-        switch (phase) {
+        switch (stage) {
             case NONE -> { /* nothing is going on */ }
             case DOWN -> up();
             case UP -> over();
@@ -290,7 +290,7 @@ public final class Reconfiguration {
     }
 
     private void up() {
-        phase = Phase.UP;
+        stage = Stage.UP;
         var old = context.configuration();
         // The records have decided what to stop. If one was wrong, only the old definition can stop the rest.
         old.services().stream().filter(this::isChanged).filter(delta.orElseThrow()::leavesBehind)
@@ -310,7 +310,7 @@ public final class Reconfiguration {
         for (var service : next.services().stream().filter(this::isChanged).toList()) {
             if (leftFrozen(context.record(service)) || delta.orElseThrow().rolls(service)) {
                 if (context.record(service).owner() == context.self()) {
-                    // Who shares something with it is not to take that away.
+                    // Another service that shares a resource with this one must not stop that resource.
                     next.resources().tree().adopt(next.root(service).orElseThrow());
                 }
                 continue;
@@ -345,7 +345,7 @@ public final class Reconfiguration {
     /** What is new in a service that runs here may still be a part of another one elsewhere. Nobody waits for that. */
     private void grow(ServiceName service) {
         if (workers.of(service).keptConfiguration().isPresent()) {
-            // It was frozen during an earlier update: it runs, and keeps its locks, by the configuration of then.
+            // The service was frozen during an earlier update, so it still runs by that older configuration.
             return;
         }
         context.parts().reduce(service, stuck.getOrDefault(service, Collections.emptySortedSet()));
@@ -358,7 +358,7 @@ public final class Reconfiguration {
     }
 
     private void over() {
-        phase = Phase.NONE;
+        stage = Stage.NONE;
         stopped.keySet().forEach(toFree::add);
         prepare();
         growing.forEach(service -> workers.of(service).growLater());
@@ -390,16 +390,16 @@ public final class Reconfiguration {
         }
     }
 
-    /** Nothing may run any more. What runs is stopped as it was started: by the configuration that was in use then. */
+    /** Abandons the change for an emergency stop. Each service stops by the configuration that started it. */
     public void giveUp() {
-        if (phase == Phase.DOWN && wanted.isEmpty()) {
+        if (stage == Stage.DOWN && wanted.isEmpty()) {
             wanted = Optional.of(next);
         }
         awaited.clear();
         notGivenOut.clear();
         stopped.clear();
         growing.clear();
-        phase = Phase.NONE;
+        stage = Stage.NONE;
         scope = Optional.empty();
         context.hold(held());
     }

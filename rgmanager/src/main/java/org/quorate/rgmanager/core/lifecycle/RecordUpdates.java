@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.OrderNames;
-import org.quorate.rgmanager.core.order.Orders;
+import org.quorate.rgmanager.core.order.StoredOrders;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.probe.Probes;
@@ -33,7 +33,7 @@ import org.quorate.rgmanager.core.worker.Workers;
 public final class RecordUpdates {
     private final CoreContext context;
     private final Workers workers;
-    private final Orders orders;
+    private final StoredOrders orders;
     private final Probes probes;
     private final StateChangeLog stateLog;
     private final Notices notices;
@@ -51,7 +51,7 @@ public final class RecordUpdates {
     private final ServiceIndex<VersionedRecord> owned;
     private final ServiceIndex<Integer> kept;
 
-    public RecordUpdates(CoreContext context, Workers workers, Orders orders, EventMaster events, Probes probes) {
+    public RecordUpdates(CoreContext context, Workers workers, StoredOrders orders, EventMaster events, Probes probes) {
         this.probes = probes;
         this.orders = orders;
         this.context = context;
@@ -104,7 +104,7 @@ public final class RecordUpdates {
         order.concernedBy(after.name()).forEach(workers::reviewPause);
     }
 
-    /** It was left running only since it was frozen. */
+    /** Stops a service that was removed from cluster.conf, and kept running only because it was frozen. */
     private void endIfGone(ServiceRecord thawed) {
         if (!context.configuration().has(thawed.name()) && thawed.owner() == context.self()) {
             workers.of(thawed.name()).accept(Job.own(ServiceRequest.STOP, 0, "cluster.conf does not have it any more"));
@@ -122,13 +122,13 @@ public final class RecordUpdates {
         }
     }
 
-    /** This is written down as running here. */
+    /** Takes the local services that were read from the state file. */
     void wasRemembered(List<VersionedRecord> running) {
         remembered = List.copyOf(running);
         ownedRevision = -1;
     }
 
-    /** Has written down what runs here, if that is something else now. */
+    /** Has the state file written if the local services have changed. */
     public void remember() {
         int version = context.configuration().edition();
         boolean otherOwned = takeOwned();
@@ -138,7 +138,7 @@ public final class RecordUpdates {
         }
     }
 
-    /** Has written down by what the rest runs; what runs stays written down until it is known to be stopped. */
+    /** Has the state file's configurations updated. Its services stay until they are known to be stopped. */
     public void rememberKept() {
         if (takeKept()) {
             context.put(new ServicesEffect.Remember(remembered, rememberedVersion, rememberedKept));
@@ -156,7 +156,7 @@ public final class RecordUpdates {
         return !remembered.equals(before);
     }
 
-    /** The same for {@link #rememberedKept}. */
+    /** Brings {@link #rememberedKept} up to date; returns whether it has changed. */
     private boolean takeKept() {
         if (keptRevision == kept.revision()) {
             return false;
@@ -174,7 +174,7 @@ public final class RecordUpdates {
                 .flatMap(Worker::keptConfiguration).map(ServiceConfiguration::edition);
     }
 
-    /** Starts are locked or unlocked by somebody. */
+    /** Applies a member's lock or unlock of all starts. */
     public void lockStarts(boolean locked) {
         if (context.records().locked() != locked) {
             orders.give(OrderNames.LOCKED, locked);

@@ -63,12 +63,12 @@ public final class StartupRecovery {
         this.lifecycle = lifecycle;
     }
 
-    /** Whether it is known what was left behind. */
+    /** Whether this manager has learned what its predecessor left on this node. */
     public boolean isKnown() {
         return known;
     }
 
-    /** It becomes known. */
+    /** Takes what the previous manager left on this node, and begins to adopt or stop it. */
     public void begin(ServicesEvent.Began left) {
         known = true;
         cleansAll = left.clean();
@@ -189,7 +189,7 @@ public final class StartupRecovery {
         }
     }
 
-    /** It may run here unattended. Then nobody else starts it, and it is found here and looked after. */
+    /** A VM may have arrived here without a manager. No other node starts it, and this one finds and adopts it. */
     private void expect(ServiceName vm, boolean locked) {
         if (!context.configuration().has(vm)) {
             sayUnknown(vm);
@@ -207,7 +207,7 @@ public final class StartupRecovery {
                 + " cannot be stopped; reboot this node to release its lock");
     }
 
-    /** A service was stopped, should it have been left behind. */
+    /** Takes the end of a job, which may be the clean-up stop of a service. */
     public void ended(ServiceName service, ServiceResult result) {
         if (!toClean.remove(service)) {
             return;

@@ -26,7 +26,7 @@ public final class Answers {
     private static final Duration START = Duration.ofMinutes(1);
 
     private final CoreContext context;
-    private final Orders orders;
+    private final StoredOrders orders;
     /** The confirmations that wait, by client. */
     private final SortedMap<Long, Held> held = new TreeMap<>();
     /** The clients that wait for the reconciler to start a service. */
@@ -38,7 +38,7 @@ public final class Answers {
 
     private record Held(RgReply reply, Moment until) {}
 
-    public Answers(CoreContext context, Orders orders) {
+    public Answers(CoreContext context, StoredOrders orders) {
         this.context = context;
         this.orders = orders;
     }

@@ -116,7 +116,7 @@ record LastingOrders(CoreContext context, RequestRouter router, Answers answers,
         }
     }
 
-    /** Orders change records only at an agreement, and the update must find the record in line with them. */
+    /** StoredOrders change records only at an agreement, and the update must find the record in line with them. */
     private Optional<GroupMessage> firstRecord(ServiceName from, ServiceName to) {
         var enabled = context.order(OrderNames.enabled(from));
         boolean disabled = enabled.equals(Optional.of(OrderNames.NO));

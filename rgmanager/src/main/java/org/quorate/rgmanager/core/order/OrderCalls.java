@@ -33,14 +33,14 @@ public final class OrderCalls {
     private final CoreContext context;
     private final PeerCalls peerCalls;
     private final Workers workers;
-    private final Orders orders;
+    private final StoredOrders orders;
     private final Replication replication;
     private final Settling settling;
     private final SightingWrites sightings;
     private final DemandedChecks checks;
 
-    public OrderCalls(CoreContext context, PeerCalls peerCalls, Workers workers, Orders orders, Replication replication,
-            SightingWrites sightings, Settling settling) {
+    public OrderCalls(CoreContext context, PeerCalls peerCalls, Workers workers, StoredOrders orders,
+            Replication replication, SightingWrites sightings, Settling settling) {
         this.context = context;
         this.peerCalls = peerCalls;
         this.workers = workers;

@@ -12,7 +12,7 @@ import org.quorate.time.Moment;
 public final class Arrivals {
     /** How long a first start waits for a member whose manager has not joined. */
     static final Duration JOINING = Duration.ofSeconds(10);
-    /** The same if that member may know later orders; its manager stops leftovers before it joins. */
+    /** The wait for a member that may know later orders. Its manager stops leftovers before it joins. */
     static final Duration JOINING_WITH_ORDERS = Duration.ofMinutes(1);
     /** A membership shorter than this counts against a node, and one this long clears it. */
     public static final Duration PROBATION = Duration.ofMinutes(1);

@@ -39,7 +39,7 @@ public interface ClusterState {
     /** What is written of a service. */
     ServiceRecord record(ServiceName service);
 
-    /** The same; or, where this member has asked for a change and not heard of it yet, as it will be then. */
+    /** A service's record, including a change that this member has sent and not yet heard back. */
     default ServiceRecord expected(ServiceName service) {
         return record(service);
     }
@@ -201,7 +201,7 @@ public interface ClusterState {
         return configuration().services();
     }
 
-    /** The same without instances, as cluster.conf declares them. Only these count as a member's load. */
+    /** The services as cluster.conf declares them, without instances. Only these count as a member's load. */
     default List<ServiceName> declared() {
         return configuration().declared();
     }

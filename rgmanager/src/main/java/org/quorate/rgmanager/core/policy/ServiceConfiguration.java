@@ -148,7 +148,7 @@ public final class ServiceConfiguration {
         return new ServiceConfiguration(cluster, types, Optional.of(edition));
     }
 
-    /** The same once more, of which nothing runs and nothing is marked. */
+    /** A fresh copy of this configuration, in which nothing runs and nothing is marked. */
     public ServiceConfiguration again() {
         return new ServiceConfiguration(cluster, types, Optional.of(edition));
     }
@@ -189,7 +189,7 @@ public final class ServiceConfiguration {
         return services;
     }
 
-    /** The same without instances. */
+    /** The services as cluster.conf declares them, without instances. */
     public List<ServiceName> declared() {
         return declared;
     }
@@ -337,7 +337,7 @@ public final class ServiceConfiguration {
         return cluster.rm().statusPollInterval();
     }
 
-    /** The same for one service. Agents tend their replicas in their checks, so those are not made to wait. */
+    /** The pause between one service's checks. Agents tend replicas in their checks, so those are not made to wait. */
     public Duration checkInterval(ServiceName service) {
         return Stream.concat(Stream.of(pollInterval()), root(service).filter(_ -> replicated.isInstance(service))
                         .stream().flatMap(TreeNode::subtree).filter(use -> use.role() == Role.REPLICA)

@@ -36,7 +36,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
  * another did, that is harmless: a service runs only where its lock is held, and a start of what runs is refused.
  */
 public final class EventMaster {
-    /** What happened and was not decided about; beyond that the oldest is forgotten. */
+    /** The limit of undecided events; beyond it the oldest is dropped. */
     private static final int MOST = 1000;
 
     private final CoreContext context;
@@ -58,15 +58,15 @@ public final class EventMaster {
     /** The latest number given to a script, order or pause; only grows. */
     private long numbers;
 
-    /** Something that waits to be decided about. */
+    /** An event that waits for the master's decision. */
     private sealed interface Item {
-        /** All members know it. */
+        /** An event that all members know, so a new master can take it over. */
         record Occurred(Occurrence what) implements Item {}
 
-        /** Somebody awaits an answer. */
+        /** A request whose sender awaits an answer. */
         record Asked(PeerCalls.Key question, CentralEvent.User event) implements Item {}
 
-        /** Only this member knows it. */
+        /** An event that only this member knows. */
         record Own(CentralEvent event) implements Item {}
     }
 
@@ -116,7 +116,7 @@ public final class EventMaster {
         occurred(Occurrence.ofService(record, ofVersion));
     }
 
-    /** The master has decided. */
+    /** Removes an event that the master has handled. */
     public void handled(Occurrence what) {
         queue.remove(new Item.Occurred(what));
     }
@@ -159,7 +159,7 @@ public final class EventMaster {
         inHand.ifPresent(EventRun::agreed);
     }
 
-    /** Somebody asks for something that the master is to decide about. */
+    /** Queues a request for the master's decision, or refuses it if this member is not the master. */
     public void asked(PeerCalls.Key question, GroupMessage.Ask ask) {
         if (context.master() != context.self()) {
             peerCalls.answer(question, new Answer(ServiceResult.NOT_HERE, 0, "this node is not the event master"));
@@ -190,7 +190,7 @@ public final class EventMaster {
         inHand.ifPresent(run -> run.due(number));
     }
 
-    /** Something happened: perhaps this is the master now, or no more, or the next event can be decided about. */
+    /** Follows a change of master, and begins the next event if this member can decide about it. */
     public void look() {
         assert inHand.isPresent() == item.isPresent() : "an event run and its queue item are out of step";
         if (!context.agreed()) {
@@ -324,7 +324,7 @@ public final class EventMaster {
                         : "cluster.conf has no " + service);
     }
 
-    /** Another member decides from now on. Whoever awaits an answer asks that. */
+    /** Gives up the role of master. The senders of open requests then ask the new one. */
     private void handOver() {
         String why = "this node is not the event master any more";
         context.say(Weight.EVENT, why);

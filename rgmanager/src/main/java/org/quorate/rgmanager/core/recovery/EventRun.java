@@ -90,7 +90,7 @@ final class EventRun {
         return event;
     }
 
-    /** Whether nothing is left to be done about it. */
+    /** Whether the processing of the event has ended. */
     boolean isDone() {
         return done;
     }
@@ -261,7 +261,7 @@ final class EventRun {
         }
     }
 
-    /** A script ended. What it called for last is done to its end. */
+    /** Takes a script's exit. Its last call is still carried out completely. */
     void ended(long number, int exitCode) {
         if (talk(number).isPresent()) {
             ended = OptionalInt.of(exitCode);
@@ -271,7 +271,7 @@ final class EventRun {
         }
     }
 
-    /** A script may have thought for too long. */
+    /** Checks whether a script has used up its time limit. */
     void late(long number, long answeredThen) {
         if (talk(number).isPresent() && !inCall && answers == answeredThen) {
             var with = talk.get();
@@ -299,7 +299,7 @@ final class EventRun {
         nextTrigger();
     }
 
-    /** Somebody else decides from now on. */
+    /** Abandons the event, because this member no longer decides. */
     void giveUp(String why) {
         awaited = numbers.getAsLong();
         pause = Optional.empty();

@@ -15,7 +15,7 @@ public final class Maintenance {
     private final EventMaster events;
     /** Whether this node is about to be fenced, and so gives its services away as if it were in maintenance. */
     private final BooleanSupplier evacuating;
-    /** What the others have heard of this node last, or will. */
+    /** Whether this node's latest announcement to the others says that it is in maintenance. */
     private boolean told;
 
     public Maintenance(CoreContext context, EventMaster events, BooleanSupplier evacuating) {
@@ -45,7 +45,7 @@ public final class Maintenance {
         events.maintained(node, on);
     }
 
-    /** Something happened: perhaps cluster.conf says something else of this node now. */
+    /** Tells the other members when this node enters or leaves maintenance. */
     public void look() {
         if (!context.agreed() || context.ending()) {
             return;

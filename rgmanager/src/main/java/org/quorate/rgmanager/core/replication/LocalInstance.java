@@ -41,7 +41,7 @@ final class LocalInstance {
      * Clients wait during a switchover, and a check would hold up its next call. So none begins this soon after one.
      */
     private static final Duration NEXT_CALL = Duration.ofSeconds(3);
-    /** The same after its last call, while the replicas connect. */
+    /** How long no check begins after the last call of a switchover, while the replicas connect. */
     private static final Duration LAST_CALL = Duration.ofSeconds(1);
 
     private final CoreContext context;

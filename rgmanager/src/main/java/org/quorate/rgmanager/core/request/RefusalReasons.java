@@ -59,7 +59,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         return isSo(cluster.record(service)) + ": another attempt is still under way; see " + Phrase.WHY.mark(service);
     }
 
-    /** The same once that has ended, and the service does not run. */
+    /** A start has met another request or a recovery, which has ended without the service running. */
     public String afterAnotherAttempt() {
         return isSo(cluster.record(service)) + " after another request or a recovery that was under way; see "
                 + Phrase.WHY.mark(service);

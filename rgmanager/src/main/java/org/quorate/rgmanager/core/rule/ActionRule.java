@@ -21,7 +21,7 @@ public record ActionRule(String name, int depth, Duration timeout, Duration inte
     private static final Duration LEAST = Duration.ofMinutes(5);
     /** The limit of a check whose agent names none, as that of an init script cannot. */
     private static final Duration DEFAULT_FOR_CHECK = Duration.ofMinutes(1);
-    /** The same for other operations. It is long, because a database that is killed in recovery begins anew. */
+    /** The default limit of other operations. It is long, because a database that is killed in recovery begins anew. */
     private static final Duration DEFAULT = Duration.ofMinutes(30);
 
     /**

@@ -22,7 +22,7 @@ public final class AgentExit {
     public static final int ESSENTIAL = 161;
     /** It works, but not as it should; OCF 1.1. */
     public static final int DEGRADED = 190;
-    /** The same of a promoted resource. */
+    /** A promoted resource works, but not as it should; OCF 1.1. */
     public static final int PROMOTED_DEGRADED = 191;
 
     private static final int INVALID_ARGUMENTS = 2;

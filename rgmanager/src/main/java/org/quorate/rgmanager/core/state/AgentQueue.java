@@ -24,7 +24,7 @@ final class AgentQueue {
     /** The calls that have not begun, in the order in which they will. At most one for each service. */
     private final SortedSet<Waiting> waiting = new TreeSet<>(Comparator.comparing(Waiting::priority)
             .thenComparingLong(Waiting::ticket).thenComparing(Waiting::service));
-    /** The same calls by service. */
+    /** The waiting calls by service. */
     private final SortedMap<ServiceName, Waiting> byService = new TreeMap<>();
     /** The calls that have a slot, oldest first. Those that run at once may make them more than {@link #SLOTS}. */
     private final SequencedMap<ServiceName, Moment> slots = new LinkedHashMap<>();

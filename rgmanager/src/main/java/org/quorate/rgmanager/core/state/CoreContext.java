@@ -139,7 +139,7 @@ public final class CoreContext implements MasterView {
         put(new ServicesEffect.Say(weight, line));
     }
 
-    /** The same in RHCS's words, which scripts look for; what is added to them stands behind them. */
+    /** Logs a line in RHCS's words, which scripts look for, followed by our own addition. */
     public void report(Weight weight, String known, String more) {
         put(new ServicesEffect.Say(weight, known + (more.isEmpty() ? "" : ": " + more), known));
     }

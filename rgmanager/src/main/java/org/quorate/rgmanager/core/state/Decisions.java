@@ -30,7 +30,7 @@ public final class Decisions {
         this.context = context;
     }
 
-    /** The same as {@link #tell}, unless it is what was decided last. */
+    /** Tells all managers of a decision, unless it repeats the last one about the service. */
     public void tellOnce(ServiceName service, String what, String why) {
         if (!context.history().isLast(service, what, why)) {
             tell(service, what, why);
@@ -42,7 +42,7 @@ public final class Decisions {
         tell(service, DecisionKind.OTHER, what, why);
     }
 
-    /** The same for a decision that bears on the verdict. */
+    /** Tells all managers of a decision whose kind bears on the verdict. */
     public void tell(ServiceName service, DecisionKind kind, String what, String why) {
         context.say(Weight.EVENT, "Service " + service + ": " + what + ": " + why);
         var decision = decision(service, context.self(), kind, what, why, context.wallSeconds());

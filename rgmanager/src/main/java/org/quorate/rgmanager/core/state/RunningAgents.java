@@ -53,7 +53,7 @@ public final class RunningAgents {
         queue.add(new AgentQueue.Waiting(service, agent, priority, ticket));
     }
 
-    /** The same for a call of an instance's agent, which also waits for earlier calls of that instance's agents. */
+    /** Runs an instance's agent when it is its turn, and after the earlier calls of that instance's agents. */
     public void beginFor(ServiceName instance, ServiceName caller, RunAgent agent, AgentPriority priority,
             long ticket) {
         var call = new AgentQueue.Waiting(caller, agent, priority, ticket);

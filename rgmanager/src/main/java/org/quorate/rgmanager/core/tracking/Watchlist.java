@@ -56,7 +56,7 @@ public final class Watchlist {
         return take(hasWork);
     }
 
-    /** The same, with another choice among those that were touched. */
+    /** Empties the list; returns those of the touched services that the predicate chooses. */
     public List<ServiceName> take(Predicate<ServiceName> wanted) {
         if (touched().isEmpty()) {
             return List.of();

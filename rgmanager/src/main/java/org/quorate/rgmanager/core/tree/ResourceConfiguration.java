@@ -42,7 +42,7 @@ public record ResourceConfiguration(ResourceRules rules, ResourceList resources,
         return read(cluster, types, defaults, List.of());
     }
 
-    /** The same, with each service that has instances expanded for these node ids. */
+    /** Reads everything below {@code cluster/rm}, and expands each service with instances for these node ids. */
     public static ResourceConfiguration read(Element cluster, ResourceRules types, Defaults defaults,
             List<Integer> nodes) {
         var replication = new TreeBuilder.Replication(ServiceSettings.allOf(cluster), nodes);

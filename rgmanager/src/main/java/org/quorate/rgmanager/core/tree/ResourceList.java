@@ -22,7 +22,7 @@ public final class ResourceList {
     private final Map<String, Integer> taken = new LinkedHashMap<>();
     /** By the value of their primary attribute, in the order of {@link #resources}. */
     private final Map<String, List<Resource>> byPrimary = new LinkedHashMap<>();
-    /** The same by the values of attributes that are both unique and required. */
+    /** The resources by the values of attributes that are both unique and required. */
     private final Map<String, List<Resource>> byUnique = new LinkedHashMap<>();
 
     /** In the order in which they were stored. */

@@ -32,7 +32,7 @@ public record Job(ServiceRequest request, int target, RequestPurpose purpose, Or
         return new Job(ServiceRequest.CONDITIONAL_START, 0, RequestPurpose.PLAIN, origin, why, path);
     }
 
-    /** Whether it is part of taking a new configuration into use, while all others have to wait. */
+    /** Whether the job applies a new configuration. The service's other jobs wait meanwhile. */
     public boolean isForChange() {
         return origin instanceof Origin.Change;
     }
@@ -42,17 +42,17 @@ public record Job(ServiceRequest request, int target, RequestPurpose purpose, Or
         return isForChange() || origin instanceof Origin.Instance;
     }
 
-    /** Whether somebody does not want the service to start any more, so that its start need not be waited for. */
+    /** Whether the job is a requested stop or disable, which ends the wait of a pending start. */
     boolean endsWaiting() {
         return (request == ServiceRequest.DISABLE || request == ServiceRequest.STOP_USER) && !isOwn();
     }
 
-    /** Whether it makes the result of a running status check pointless. */
+    /** Whether the job makes the result of a running status check pointless. */
     boolean endsCheck() {
         return END_A_CHECK.contains(request) || !resource.isEmpty();
     }
 
-    /** Whether it asks for a start that goes on without whoever asked for it. */
+    /** Whether the job is a requested enable, which goes on even if its sender stops waiting. */
     boolean isAskedStart() {
         return request == ServiceRequest.ENABLE && !isOwn();
     }
@@ -130,7 +130,7 @@ public record Job(ServiceRequest request, int target, RequestPurpose purpose, Or
         return new Job(ServiceRequest.STOP, 0, RequestPurpose.PLAIN, new Origin.Dependency(), why);
     }
 
-    /** Whether it is only due as long as what the service depends on does not run. */
+    /** Whether the job is a stop for a missing dependency, which is dropped if that dependency runs again. */
     public boolean isForDependency() {
         return origin instanceof Origin.Dependency;
     }

@@ -35,7 +35,7 @@ import org.quorate.rgmanager.core.tree.TreeNode;
  * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
  * managers have lost those. Every member reads an order from the write that carries it out, and one stores it.
  */
-public final class Orders {
+public final class StoredOrders {
     private final CoreContext context;
     private final AttributeTable table;
     private final AttributeWrites writes;
@@ -48,7 +48,7 @@ public final class Orders {
     /** The first end of a ban, in seconds since 1970; a timer is set for it. Empty once it is taken. */
     private Optional<Long> nextEnd = Optional.empty();
 
-    public Orders(CoreContext context, AttributeWrites writes) {
+    public StoredOrders(CoreContext context, AttributeWrites writes) {
         this.context = context;
         this.writes = writes;
         table = context.attributes();

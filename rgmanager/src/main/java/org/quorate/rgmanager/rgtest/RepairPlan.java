@@ -20,7 +20,7 @@ import java.util.TreeSet;
  * @param iterations situations that were looked at
  * @param result     the situation after them
  */
-record Plan(List<Move> moves, int iterations, DependencyState result) {
+record RepairPlan(List<Move> moves, int iterations, DependencyState result) {
     /** A search that has looked at so many situations takes the best that it has seen. */
     private static final int PATIENCE = 10_000;
     private static final Comparator<PartialPlan> BEST_FIRST =
@@ -59,7 +59,7 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
     }
 
     /** The best plan from a situation. */
-    static Plan from(DependencyState start) {
+    static RepairPlan from(DependencyState start) {
         boolean disturbed = start.score() < 0;
         PartialPlan first = new PartialPlan(List.of(), start, Set.of(), 0);
         for (String service : start.scene().services()) {
@@ -88,7 +88,7 @@ record Plan(List<Move> moves, int iterations, DependencyState result) {
                 }
             }
         }
-        return new Plan(best.moves(), iterations, best.situation());
+        return new RepairPlan(best.moves(), iterations, best.situation());
     }
 
     private static List<PartialPlan> continuations(PartialPlan course, DependencyState start, boolean disturbed,
