@@ -19,7 +19,7 @@ import org.quorate.testing.Loopback;
 /** Copies that are put back, lack a part, or come from another node, while their instance is stopped. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("upkeep")
+@Tag("part-upkeep")
 class PostgresSnapshotTest extends OnPostgresNodes {
     private static final String MIGRATION = "create table migration as select generate_series(1, 50000);"
             + " insert into t values (1)";
