@@ -134,12 +134,17 @@ nav:
           - dev/manual.md
           - dev/releasing.md
       - Why no service runs twice:
+          - dev/node-safety.md
+          - dev/service-safety.md
           - dev/voting-model.md
           - dev/stored-values.md
           - dev/quorum-disk.md
           - dev/arbiter.md
           - dev/postgresql-internals.md
       - Rules and formats:
+          - dev/daemon-shell.md
+          - dev/epochs.md
+          - dev/files.md
           - dev/daemon-rules.md
           - dev/protocol.md
           - dev/prediction.md

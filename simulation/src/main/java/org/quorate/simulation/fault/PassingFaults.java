@@ -68,7 +68,7 @@ public final class PassingFaults {
 
     private static void kill(FaultContext scene) {
         var daemon = scene.chance().oneOf(DAEMONS);
-        // A dlmd without a lockspace is not restarted (see "When a daemon fails" in architecture.md).
+        // A dlmd without a lockspace is not restarted (see "When a daemon fails" in daemon-shell.md).
         someNodes(scene).stream().filter(node -> !daemon.equals("dlmd") || node.holdsState()).forEach(node ->
                 node.machine().process(daemon).ifPresent(process -> {
                     scene.say(daemon + " of " + node.machine() + " is killed");
