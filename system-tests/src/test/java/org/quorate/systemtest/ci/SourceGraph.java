@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The dependencies between the files of the repository, read from the sources. A class uses the classes that it names.
- * A test also uses the programs and the pages of the manual that its strings name. Paths are relative to the
- * repository.
+ * A system test also uses the programs and the pages of the manual that its strings name; other tests have no
+ * installed programs. Paths are relative to the repository.
  */
 final class SourceGraph {
     private static final Pattern COMMENT = Pattern.compile("(?m)^ *(?:/?\\*|//).*");
@@ -74,8 +74,9 @@ final class SourceGraph {
         String ownPackage = className(file).replaceFirst("[^.]*$", "");
         var classes = Stream.concat(all(FULL_NAME, code), all(SIMPLE_NAME, code).map(name -> ownPackage + name))
                 .map(byClassName::get).filter(Objects::nonNull).filter(used -> isTest(file) || !isTest(used));
-        Stream<String> named = !isTest(file) ? Stream.empty() : all(STRING, code).flatMap(text -> all(WORD, text))
-                .flatMap(word -> byWord.getOrDefault(word, Set.of()).stream());
+        Stream<String> named = !file.startsWith("system-tests/") ? Stream.empty()
+                : all(STRING, code).flatMap(text -> all(WORD, text))
+                        .flatMap(word -> byWord.getOrDefault(word, Set.of()).stream());
         return Stream.concat(classes, named).collect(Collectors.toSet());
     }
 
