@@ -1,9 +1,15 @@
 package org.quorate.systemtest.replicated;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.replicated.PostgresRecipe.DATA;
 import static org.quorate.systemtest.replicated.PostgresRecipe.sql;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.quorate.systemtest.kit.Page;
 
 /** The work by hand in {@link PostgresStormTest}, and its backup. */
 record CarelessDba(Nodes nodes) {
@@ -57,6 +63,68 @@ record CarelessDba(Nodes nodes) {
         nodes.await("the warning", () -> nodes.clustat().contains("the archiver fails"));
         event.run();
         nodes.sh(primary % Nodes.ALL.size() + 1, "chmod 700 /srv/shared/wal");
+    }
+
+    /** Sets an editor that gives the service the manual's domain, without this node. A command may follow. */
+    String withoutReplica(int node) {
+        return editor(conf -> conf.contains("db-nodes") ? conf.replace(entry(node), "")
+                : conf.replace("<rm>", "<rm>\n" + domain().replace(entry(node), entry(3)))
+                        .replace("<service name=\"db\"", "<service name=\"db\" domain=\"db-nodes\""));
+    }
+
+    /** The same to add the node again. */
+    String withReplica(int node) {
+        return editor(conf -> conf.replace("</failoverdomain>", entry(node) + "</failoverdomain>"));
+    }
+
+    private static String domain() {
+        try {
+            return Page.of(PostgresRecipe.PAGE).blocks("xml").stream()
+                    .filter(block -> block.contains("<failoverdomains>")).findFirst().orElseThrow();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static String entry(int node) {
+        return "<failoverdomainnode name=\"node" + node + "\"/>";
+    }
+
+    private String editor(UnaryOperator<String> edit) {
+        nodes.write(1, "/tmp/edited.conf", edit.apply(nodes.sh(1, "cat /etc/cluster/cluster.conf")));
+        return "VISUAL='cp /tmp/edited.conf' ";
+    }
+
+    /** Takes a replica out of the service until no node has its slot, and perhaps empties it meanwhile. */
+    void removeAndAdd(int replica, boolean empties) {
+        nodes.sh(1, withoutReplica(replica) + "quorate config edit --force");
+        nodes.await("the end of its slots", () -> Nodes.ALL.stream().filter(node -> node != replica).noneMatch(node ->
+                sql(nodes, node, "table pg_replication_slots").contains("quorate_node" + replica)));
+        if (empties) {
+            nodes.sh(replica, "find " + DATA + " -mindepth 1 -delete");
+        }
+        nodes.sh(1, withReplica(replica) + "quorate config edit --force");
+    }
+
+    /** While a replica is down, the others get more WAL than there is room for. They share the site's disk. */
+    void fillDisks(int primary) {
+        String size = onSite("df -B1 --output=size /run");
+        onSite("mount -o remount,size=$(($(df -B1 --output=used /run | tail -n 1) + 900000000)) /run");
+        boolean warned = false;
+        for (int segment = 0; segment < 40; segment++) {
+            sql(nodes, primary, "select pg_switch_wal(), pg_sleep(0.6)");
+            warned = warned || nodes.clustat().contains("the slot quorate_node");
+        }
+        onSite("mount -o remount,size=" + size + " /run");
+        assertThat(warned).as("a warning that names the slot").isTrue();
+        assertThat(nodes.sh(primary, "cat /var/log/cluster/postgres-main.log")).doesNotContain("No space left");
+    }
+
+    /** The site has a /run of its own, which must not be mistaken for the machine's. */
+    private String onSite(String script) {
+        return nodes.site().client().run(Duration.ofSeconds(30), "sh", "-ec",
+                "test \"$(stat -f -c %T /run) $(findmnt -no SOURCE /run | tail -n 1)\" = 'tmpfs site'; " + script)
+                .text().strip().lines().reduce("", (_, last) -> last.strip());
     }
 
     /** As a template does. */

@@ -22,7 +22,7 @@ import org.quorate.systemtest.kit.Violations;
  * Random faults, routine commands and a careless DBA on three nodes, under pgbench and with an archive. No acknowledged
  * commit is lost, there are never two primaries, and a primary and two replicas come back each time without a person.
  * At the end, the first backup and the archive have every commit. {@code -Dquorate.strikes} and {@code -Dquorate.seed}
- * set their number and seed.
+ * set their number and seed, and {@code -Dquorate.begin} names the first ones, with commas between them.
  */
 @Tag("installed")
 @Tag("nightly")
@@ -33,6 +33,8 @@ class PostgresStormTest {
 
     private final int strikes = Integer.getInteger("quorate.strikes", 16);
     private final long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
+    private final List<Strike> first = Stream.of(System.getProperty("quorate.begin", "").split(","))
+            .filter(name -> !name.isEmpty()).map(Strike::valueOf).toList();
     private final Random random = new Random(seed);
     private Nodes nodes;
     private CarelessDba dba;
@@ -41,7 +43,7 @@ class PostgresStormTest {
         POWER_CUT, POWER_CUT_OF_ALL, BACKEND_KILLED, POSTMASTER_KILLED, POSTMASTER_FROZEN, SUPERVISOR_KILLED,
         SUPERVISOR_FROZEN, RGMANAGER_KILLED, SWITCHOVER, SWITCHOVER_WITHOUT_SUPERVISOR, RESTART, RESTART_OF_ALL,
         ROLLING_RESTART, CLONE, FIREWALL, MAINTENANCE, MISTYPED_FILES, TEMPLATED_RULES, CHANGED_ROLE, BROKEN_ARCHIVE,
-        RESTART_BY_HAND, SNAPSHOT, PROMOTION_BY_HAND
+        RESTART_BY_HAND, SNAPSHOT, PROMOTION_BY_HAND, REMOVED_REPLICA, FILLED_DISKS
     }
 
     @Test
@@ -83,7 +85,8 @@ class PostgresStormTest {
         int primary = nodes.awaitReplicas(SYNCHRONOUS);
         int replica = (primary + random.nextInt(2)) % 3 + 1;
         int node = random.nextInt(3) == 0 ? replica : primary;
-        var strike = Strike.values()[random.nextInt(Strike.values().length)];
+        var strike = count <= first.size() ? first.get(count - 1)
+                : Strike.values()[random.nextInt(Strike.values().length)];
         System.out.println(count + ": " + strike + " on node" + node + ", primary node" + primary);
         var pause = commits.pauseDuring(() -> {
             inflict(strike, node, primary, replica);
@@ -103,15 +106,17 @@ class PostgresStormTest {
                     "shared_preload_libraries = 'typo'").get(random.nextInt(3)), () -> cutPower(primary));
             case BROKEN_ARCHIVE -> dba.breakArchiveDuring(primary, random.nextBoolean() ? () -> cutPower(primary)
                     : () -> nodes.sh(node, "quorate service move db node" + replica));
-            case TEMPLATED_RULES -> cutPowerOnceWell(dba::replaceAccessRules);
-            case CHANGED_ROLE -> cutPowerOnceWell(() -> dba.changeRole(primary));
-            case RESTART_BY_HAND -> cutPowerOnceWell(() -> dba.restart(node));
-            case PROMOTION_BY_HAND -> cutPowerOnceWell(() -> dba.restartAndPromote(primary));
-            case SNAPSHOT -> cutPowerOnceWell(() -> {
+            case TEMPLATED_RULES -> failOnceWell(dba::replaceAccessRules);
+            case CHANGED_ROLE -> failOnceWell(() -> dba.changeRole(primary));
+            case RESTART_BY_HAND -> failOnceWell(() -> dba.restart(node));
+            case PROMOTION_BY_HAND -> failOnceWell(() -> dba.restartAndPromote(primary));
+            case SNAPSHOT -> failOnceWell(() -> {
                 var snapshots = new SnapshotDba(nodes);
                 snapshots.rollBack(node);
                 snapshots.cloneKeptCopy(node);
             });
+            case REMOVED_REPLICA -> failOnceWell(() -> dba.removeAndAdd(replica, random.nextBoolean()));
+            case FILLED_DISKS -> failOnceWell(() -> cutPower(replica, () -> dba.fillDisks(primary)));
             case POWER_CUT_OF_ALL -> {
                 Together.forEach(Nodes.ALL, one -> nodes.blade(one).powerOff());
                 Nodes.ALL.forEach(one -> nodes.blade(one).powerOn());
@@ -137,22 +142,34 @@ class PostgresStormTest {
     }
 
     private void cutPower(int node) {
+        cutPower(node, () -> { });
+    }
+
+    private void cutPower(int node, Runnable meanwhile) {
         nodes.blade(node).powerOff();
         // fenced switches off a node that it has found off, even one that has begun to boot since.
         nodes.await("the fencing", () -> nodes.run(node % 3 + 1, "fence_tool ls").out()
                 .contains("member count  2\nvictim count  0\n"));
         nodes.await("a commit without it", () -> nodes.run(node % 3 + 1, "timeout 5 psql -h " + Nodes.ADDRESS
                 + " -U postgres -c 'insert into t values (0)'").status() == 0);
+        meanwhile.run();
         nodes.blade(node).powerOn();
     }
 
-    /** The check warns of each failure for ten minutes, unless it is told to forget them. */
-    private void cutPowerOnceWell(Runnable work) {
+    /** An OK of the check promises that neither a switchover nor a power cut loses anything. */
+    private void failOnceWell(Runnable work) {
         work.run();
+        int primary = awaitOk();
+        nodes.sh(primary, "quorate service move db node" + ((primary + random.nextInt(2)) % 3 + 1));
+        cutPower(awaitOk());
+    }
+
+    /** Returns the primary. The check warns of each failure for ten minutes, unless it is told to forget them. */
+    private int awaitOk() {
         nodes.awaitReplicas(SYNCHRONOUS);
         nodes.sh(1, "quorate service clear db --no-wait --force");
         nodes.awaitCheck(1, "OK:");
-        cutPower(nodes.awaitReplicas(SYNCHRONOUS));
+        return nodes.awaitReplicas(SYNCHRONOUS);
     }
 
     /** Sends a signal, and waits until the process has a successor. */
