@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.postgres.core.fact.Attribute;
@@ -57,6 +58,16 @@ class RecoveryTest {
         assertRecovers(facts, Moment.START, true);
 
         assertRecovers(facts, Moment.START.plus(Duration.ofSeconds(seconds)), inPlace);
+    }
+
+    @Test
+    void theRolePortNamesNoWriterUntilTheRecoveryIsComplete() {
+        var facts = crashed(true, "replica", 0, 0, 1L << 30);
+        var server = new Server(Server.Phase.RECOVERING, true, false, 5432, WIRING, Server.Helpers.NONE,
+                Server.Checkpoints.NONE, Optional.empty());
+
+        assertThat(List.of(facts, new Facts(facts.view(), facts.data(), server, Job.NONE, Optional.empty())))
+                .extracting(instance::role).containsOnly(Instance.Role.NONE);
     }
 
     private void assertRecovers(Facts facts, Moment now, boolean inPlace) {
