@@ -115,10 +115,6 @@ final class LocalLock {
                 refusable ? sent.with(PeerMessage.Operate.REFUSABLE) : sent, offered);
     }
 
-    boolean isWriter() {
-        return granted == LockMode.PW || granted == LockMode.EX;
-    }
-
     boolean isHeldOrQueued() {
         return granted != LockMode.IV || phase == Phase.QUEUED;
     }
