@@ -428,7 +428,7 @@ async function stopsAndDeletesTheCluster() {
   await page.getByRole('link', { name: 'ann' }).click();
   await inspect('account');
   await open('Audit');
-  await see('POST /clusters/factory/stop');
+  await see('POST /clusters/factory/cluster-commands');
   await see('verified');
   assert.doesNotMatch(await sh(1, 'cat /var/log/cluster/luci.log'), /DEBUG/);
   await press('Log level…');

@@ -34,7 +34,7 @@ page.on('response', (response) => /-(commands|actions)$/.test(response.url()) &&
 
 /** Waits until the task that the page started last has succeeded. */
 export async function idle() {
-  let task = await started.json();
+  let task = [await started.json()].flat().at(-1);
   const address = new URL('tasks/' + task.id, started.url()).href;
   while (task.state === 'running') task = await page.evaluate(async (url) => (await fetch(url)).json(), address);
   assert.equal(task.state, 'succeeded', task.output);

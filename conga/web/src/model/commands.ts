@@ -9,7 +9,6 @@ export function commandOf(action: string, subject: string, target?: string) {
   const name = quoted(subject);
   const lines: Attributes = {
     lock: 'clusvcadm -l',
-    join: `quorate start ${name}`,
     'boot-on': `ssh ${name} systemctl enable quorate.target`,
     'boot-off': `ssh ${name} systemctl disable quorate.target`,
     'daemon-start': `ssh ${quoted(target ?? '')} /etc/init.d/${name} start`,

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type CommandReport } from '../api-types';
 import { t, translateMessage } from '../i18n';
 import { lineOf } from '../model/commands';
+import { problemsOf } from '../model/health';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { live, serviceStatus } from '../state/live';
@@ -39,7 +40,8 @@ function describe(words: string[]) {
   const verb = words.slice(0, length).join(' ');
   const [label, purpose] = texts()[verb] ?? [];
   const group = words[0] === 'service' && words[2] ? 'service' : verb === 'node fence' ? 'fence' : 'node';
-  return { label, purpose, group, subject: words[0] === 'config' ? 'cluster.conf' : (words[length] ?? '') };
+  const named = verb === 'start' ? words.slice(1).join(', ') : (words[length] ?? '');
+  return { label, purpose, group, subject: words[0] === 'config' ? 'cluster.conf' : named };
 }
 
 export const describeCommand = (words: string[]) => `${describe(words).label ?? words[0]} ${describe(words).subject}`;
@@ -47,11 +49,16 @@ export const describeCommand = (words: string[]) => `${describe(words).label ?? 
 const send = <T,>(route: string, command: string[], force = false) =>
   api<T>('POST', inCluster(`/${describe(command).group}-${route}`), { command, force });
 
+/** The nodes of these commands each take their own part, so that they need no ssh between them. */
+const isJoint = (command: string[]) => command[0] === 'start' || command.includes('--all');
+
 export interface Order {
   /** They run in turn, and end at the first failure. */
   commands: string[][];
   label?: string;
   purpose?: string;
+  /** What the user must type to confirm. */
+  typed?: string;
   /** The user's choices, whose words are added to the command. The first option is the default. */
   choices?: { label: string; options: { text: string; words: string[] }[] }[];
   /** Asks for another node that can take this service, and offers this one first. */
@@ -97,17 +104,15 @@ export function Report({ of: { result, message, notes, services, needsForce } }:
   );
 }
 
-/** The prediction for a command that the console carries out itself, since it reaches the nodes without ssh. */
-export function usePrediction(command?: string[]) {
-  const { result } = useResult(
-    async () => command && send<CommandReport>('commands/preview', command),
-    command?.join(' ') ?? '',
-  );
-  const report = result instanceof Error ? undefined : result?.data;
-  const view =
-    result instanceof Error ? <Note tone="warn">{result.message}</Note> : report ? <Report of={report} /> : <Waiting />;
-  return { view: command && view, allows: !!result && report?.result !== 'failed' };
-}
+/** A node that an override has left out can do harm when it starts. */
+export const OverrideWarnings = () => (
+  <>
+    {live.value &&
+      problemsOf(live.value)
+        .filter((one) => one.kind.startsWith('override-'))
+        .map((one) => <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>)}
+  </>
+);
 
 /** The fields of an order's choices, and the words that they add. */
 function useChoices({ choices = [], placed }: Order) {
@@ -170,6 +175,10 @@ function CommandDialog(order: Order) {
     for (const [at, command] of commands.entries()) {
       if (cancelled.current) return;
       try {
+        if (isJoint(command)) {
+          await api('POST', inCluster('/cluster-commands'), { command, force: !!force && at === 0 });
+          continue;
+        }
         const task = await send<Task>('commands', command, !!force && at === 0);
         if (order.commands.length > 1) await succeeded(task);
       } catch (failure) {
@@ -179,17 +188,18 @@ function CommandDialog(order: Order) {
       }
     }
   }
-  const { label, purpose, group, subject } = { ...describe(commands.at(-1)!), ...order };
-  const subjects = [...new Set(commands.map((one) => describe(one).subject))].join(', ');
+  const { label, purpose, group, subject, typed } = { typed: undefined, ...describe(commands.at(-1)!), ...order };
+  const subjects = [...new Set(commands.map((one) => describe(one).subject))].join(', ').replace('--all', '');
   return (
     <Dialog
       title={subjects ? `${label}: ${subjects}` : label}
       verb={report && report.result !== 'failed' ? label : undefined}
       onSubmit={run}
       danger={group === 'fence' || report?.result === 'refused' || commands[0].includes('stop')}
-      typed={group === 'fence' ? subject : undefined}
+      typed={group === 'fence' ? subject : typed}
     >
       {purpose && <p>{purpose}</p>}
+      {commands[0][0] === 'start' && <OverrideWarnings />}
       {fields}
       {commands.length > 1 && (
         <p>{t('This is the effect of the first step. Each further one is checked in its turn.')}</p>
@@ -210,11 +220,11 @@ function CommandDialog(order: Order) {
 
 export const askToRun = (order: Order) => ask(<CommandDialog {...order} />);
 
-/** There is no button for a command that the page does not know. Without quorum, a node can only leave. */
+/** There is no button for a command that the page does not know. Without quorum, a node can only join or leave. */
 export function CommandButton(order: Order) {
   const last = order.commands.at(-1) ?? [];
   const { label, group } = describe(last);
-  return label && (live.value?.status.quorum.quorate || last[0] === 'stop') ? (
+  return label && (live.value?.status.quorum.quorate || /^(start|stop)$/.test(last[0])) ? (
     <Button needs={group.toUpperCase()} kind={group === 'fence' ? 'danger' : undefined} onClick={() => askToRun(order)}>
       {order.label ?? label}…
     </Button>

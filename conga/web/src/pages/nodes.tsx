@@ -14,18 +14,17 @@ import {
   rootOf,
   shortName,
 } from '../model/tree';
-import { api, inCluster } from '../state/api';
 import { activeRoot, listed } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { clusterName, link } from '../state/router';
 import { type Tree } from '../types';
-import { ask, Dialog } from '../ui/dialog';
+import { ask } from '../ui/dialog';
 import { Button, Facts, type Parent, State, Time } from '../ui/parts';
 import { Collection, Detail, isDrafted } from './collection';
-import { CommandButton, usePrediction } from './command';
+import { CommandButton } from './command';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
-import { BulkNodeActions, isPaused, NodeActions, NodeOrders, OperationButton } from './operations';
+import { BulkNodeActions, isPaused, NodeActions, NodeOrders, StartButton } from './operations';
 import { problems } from './overview';
 import { Loss } from './what-if';
 
@@ -51,21 +50,18 @@ export function Nodes() {
   const actions = reachable.length > 0 && (
     <>
       {problems.value[0]?.kind === 'stopped' && <DeleteClusterButton />}
-      <OperationButton
-        group="node"
-        action="join"
-        subjects={reachable}
-        verb={t('Start all')}
-        outcome={t('The cluster software starts on these nodes.')}
-      />
+      <StartButton names={reachable} label={t('Start all')} />
       <CommandButton commands={[['pause']]} label={t('Pause all')} />
       {live.value!.status.nodes.some((node) => isPaused(node.name)) && (
         <CommandButton commands={[['resume']]} label={t('Resume all')} />
       )}
       {canStopAll() && (
-        <Button needs="NODE" onClick={() => ask(<StopCluster />)}>
-          {t('Stop all')}…
-        </Button>
+        <CommandButton
+          commands={[['stop', '--all']]}
+          label={t('Stop all')}
+          purpose={t('All services stop, then all nodes leave the cluster.')}
+          typed={clusterName.value}
+        />
       )}
     </>
   );
@@ -111,22 +107,6 @@ export function Nodes() {
 function canStopAll() {
   const { status, agents } = live.value!;
   return !!status.node && status.nodes.every((node) => node.state !== 'member' || agents[node.name] === '');
-}
-
-function StopCluster() {
-  const { view, allows } = usePrediction(['stop', '--all']);
-  return (
-    <Dialog
-      title={t('Stop all')}
-      verb={allows ? t('Stop all') : undefined}
-      danger
-      typed={clusterName.value}
-      onSubmit={() => api('POST', inCluster('/stop'))}
-    >
-      <p>{t('All services stop, then all nodes leave the cluster.')}</p>
-      {view}
-    </Dialog>
-  );
 }
 
 function liveCells(name: string) {

@@ -3,17 +3,16 @@ import { type ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
-import { problemsOf } from '../model/health';
-import { descendants, fullName, nameOf, servicesOf, shortName } from '../model/tree';
+import { descendants, fullName, nameOf, nodesOf, servicesOf, shortName } from '../model/tree';
 import { api, atNode, inCluster, isFile, may } from '../state/api';
 import { activeRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
 import { succeeded } from '../state/tasks';
 import { type ClusterNode, type Service, type Task } from '../types';
 import { ask, Dialog } from '../ui/dialog';
-import { Button, Note, State } from '../ui/parts';
+import { Button, State } from '../ui/parts';
 import { ConnectNode } from './clusters';
-import { askToRun, CommandButton, type Order, usePrediction } from './command';
+import { askToRun, CommandButton, type Order, OverrideWarnings } from './command';
 import { useReboot } from './what-if';
 
 const PERMISSIONS = { node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
@@ -32,9 +31,6 @@ interface Operation {
 
 function Confirm({ group, action, subjects, verb, outcome, machine, checked }: Operation) {
   const consequences = useReboot(action === 'reboot' ? subjects : []);
-  const absent = live.value?.status.nodes.filter((one) => !one.rgmanager) ?? [];
-  const joining = subjects.length === 1 ? subjects[0] : absent.every((one) => subjects.includes(one.name)) && '--all';
-  const prediction = usePrediction(action === 'join' && joining ? ['start', joining] : undefined);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start() {
@@ -45,8 +41,8 @@ function Confirm({ group, action, subjects, verb, outcome, machine, checked }: O
         machine ? atNode(machine, `${group}-actions`) : inCluster(`/${group}-actions`),
         { action, subject, target: checked },
       );
-      // Nodes must join together to reach quorum. Anything else goes in turn, and ends at the first failure.
-      if (action !== 'join' && subject !== subjects.at(-1)) await succeeded(task);
+      // The subjects go in turn, and the first failure ends it.
+      if (subject !== subjects.at(-1)) await succeeded(task);
     }
   }
   return (
@@ -58,16 +54,10 @@ function Confirm({ group, action, subjects, verb, outcome, machine, checked }: O
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       {outcome && <p>{outcome}</p>}
-      {/^(join|reboot|daemon-start)$/.test(action) &&
-        live.value &&
-        problemsOf(live.value)
-          .filter((one) => one.kind.startsWith('override-'))
-          .map((one) => <Note tone="warn">{t('{0}. {1}', one.title, one.remedy)}</Note>)}
+      {/^(reboot|daemon-start)$/.test(action) && <OverrideWarnings />}
       {consequences.view}
-      {prediction.view}
       <p class="muted">
-        {t('In a shell:')}{' '}
-        <code>{subjects.map((one) => commandOf(action, one, machine)).join(action === 'join' ? ' & ' : ' && ')}</code>
+        {t('In a shell:')} <code>{subjects.map((one) => commandOf(action, one, machine)).join(' && ')}</code>
       </p>
     </Dialog>
   );
@@ -179,6 +169,13 @@ export const BulkServiceActions = ({ names }: { names: string[] }) => (
   </>
 );
 
+/** The nodes start together, because one alone may have no quorum. */
+export function StartButton({ names, label }: { names: string[]; label?: string }) {
+  const nodes = nodesOf(activeRoot()).map(nameOf);
+  const all = nodes.length > 0 && nodes.every((name) => names.includes(name));
+  return <CommandButton commands={[['start', ...(all ? ['--all'] : names)]]} label={label ?? t('Join')} />;
+}
+
 export function BulkNodeActions({ names }: { names: string[] }) {
   const subjects = names.filter((name) => live.value!.agents[name] === '');
   const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
@@ -186,7 +183,7 @@ export function BulkNodeActions({ names }: { names: string[] }) {
   );
   return subjects.length ? (
     <>
-      {offer('node', 'join', t('Join'), t('The cluster software starts on these nodes.'))}
+      <StartButton names={subjects} />
       <CommandButton commands={subjects.map((name) => ['node', 'drain', name])} />
       <CommandButton commands={subjects.map((name) => ['stop', name])} />
       {offer('node', 'reboot', t('Reboot'), '')}
@@ -237,7 +234,7 @@ export function NodeActions({ name }: { name: string }) {
           {t('Connect machine…')}
         </Button>
       )}
-      {reachable && !node?.rgmanager && offer('node', 'join', t('Join'), t('The cluster software starts on it.'))}
+      {reachable && !node?.rgmanager && <CommandButton commands={[['start', name]]} />}
       <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
       <CommandButton commands={[[isPaused(name) ? 'resume' : 'pause', name]]} />
       {reachable && member && <CommandButton commands={[['stop', name]]} />}

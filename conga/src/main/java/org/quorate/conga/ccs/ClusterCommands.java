@@ -75,7 +75,7 @@ record ClusterCommands(Hosts hosts, PrintStream out) {
             }
         }
         if (!start) {
-            RicciClient.stopServices(List.copyOf(nodes.values()), USER);
+            stopServices(List.copyOf(nodes.values()));
         }
         var tasks = new LinkedHashMap<String, Task>();
         for (String name : nodes.keySet()) {
@@ -99,6 +99,20 @@ record ClusterCommands(Hosts hosts, PrintStream out) {
             }
         }
         return well;
+    }
+
+    /**
+     * Stops rgmanager on all these nodes, as the first step of stopping a cluster. If nodes left before that, one with
+     * a slow service would lose quorum and reboot.
+     */
+    private static void stopServices(List<RicciClient> nodes) throws IOException {
+        var tasks = new LinkedHashMap<RicciClient, Task>();
+        for (var node : nodes) {
+            tasks.put(node, node.start(new Operation("daemon-stop", "rgmanager", ""), USER));
+        }
+        for (var node : nodes) {
+            node.finish(tasks.get(node)).requireSuccess();
+        }
     }
 
     private List<RicciClient> connect(List<String> names) throws IOException {

@@ -17,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,20 +138,6 @@ public final class RicciClient implements Closeable {
             task = get("tasks/" + task.id(), Task.class);
         }
         return task;
-    }
-
-    /**
-     * Stops rgmanager on all these nodes, as the first step of stopping a cluster. If nodes left before that, one with
-     * a slow service would lose quorum and reboot.
-     */
-    public static void stopServices(List<RicciClient> nodes, String by) throws IOException {
-        var tasks = new LinkedHashMap<RicciClient, Task>();
-        for (var node : nodes) {
-            tasks.put(node, node.start(new Operation("daemon-stop", "rgmanager", ""), by));
-        }
-        for (var node : nodes) {
-            node.finish(tasks.get(node)).requireSuccess();
-        }
     }
 
     public <T> T get(String path, Class<T> type) throws IOException {

@@ -5,11 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 
 /** The object that a changing command of {@code quorate} prints with {@code --json}; see quorate(8). */
 public record CommandReport(String result, String message, List<String> notes, List<Service> services,
         List<String> needsForce, List<String> undo) {
+    /** The result of a change that needs {@code --force}. */
+    public static final String REFUSED = "refused";
+    private static final String FAILED = "failed";
+
     /** The effect on one service. */
     public record Service(String name, boolean interrupted, boolean stranded, List<String> lines) {}
 
@@ -18,7 +23,14 @@ public record CommandReport(String result, String message, List<String> notes, L
         try {
             return Json.read(Files.readAllBytes(output), CommandReport.class);
         } catch (IOException none) {
-            return new CommandReport("failed", otherwise, List.of(), List.of(), List.of(), List.of());
+            return new CommandReport(FAILED, otherwise, List.of(), List.of(), List.of(), List.of());
+        }
+    }
+
+    /** Refuses with the message unless this prediction lets the change go ahead. */
+    public void requirePassed() {
+        if (result.equals(REFUSED) || result.equals(FAILED)) {
+            throw ApiException.conflict(message);
         }
     }
 

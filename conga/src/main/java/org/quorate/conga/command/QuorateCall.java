@@ -46,6 +46,12 @@ public record QuorateCall(List<String> command, boolean force, boolean undoOnFai
         return verb().argument(command, "NODE");
     }
 
+    /** All nodes that the call names. Only a start can name several. */
+    public List<String> nodes() {
+        return node().isEmpty() ? List.of() : verb() == Verb.START ? command.subList(1, command.size())
+                : List.of(node());
+    }
+
     public String resource() {
         return verb().argument(command, "RESOURCE");
     }

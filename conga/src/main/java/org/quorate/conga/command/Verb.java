@@ -24,7 +24,7 @@ public enum Verb {
     NODE_RESUME(Permission.NODE, "NODE"),
     PAUSE(Permission.NODE, "[NODE]"),
     RESUME(Permission.NODE, "[NODE]"),
-    START(Permission.NODE, "NODE|--all"),
+    START(Permission.NODE, "NODE...|--all"),
     STOP(Permission.NODE, "NODE|--all"),
     NODE_FENCE(Permission.FENCE, "NODE"),
     CONFIG_APPLY(Permission.APPLY, "- --if-version VERSION --comment=TEXT");
@@ -38,6 +38,7 @@ public enum Verb {
         this.permission = permission;
         usage = (name().toLowerCase(Locale.ROOT).replace('_', ' ') + " " + arguments).strip();
         form = Pattern.compile(usage.replace(" [", "(?: ").replace("]", ")?").replace(' ', '\n')
+                .replace("NODE...|--all", "(?:NODE(?:\n(?!-).{1,255}){0,255}|--all)")
                 .replace("NODE|--all", "(?:NODE|--all)")
                 .replaceAll("SERVICE|NODE|RESOURCE", "(?<$0>(?!-).{1,255})")
                 .replace("TIME", "[0-9]{1,3}[smhd]").replace("VERSION", "[0-9]{1,10}").replace("TEXT", ".{1,300}"));

@@ -2,6 +2,7 @@ package org.quorate.conga.luci;
 
 import java.util.List;
 import org.quorate.conga.command.CommandReport;
+import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.command.Verb;
 import org.quorate.conga.http.ApiException;
@@ -13,8 +14,18 @@ record ClassicAction(QuorateCall call, NodeStatus status) {
     /** The code of the refusal when no node can run a command. */
     static final String NO_COMMAND = "no-command";
 
+    /** The action that stands in for a node's part in a start or stop while ricci is older than release 0.6.0. */
+    static Operation inPlaceOf(OwnPart part) {
+        var call = part.order().call();
+        return call.verb() == Verb.START ? new Operation("join", call.node(), "")
+                : part.phase() == 1 ? new Operation("daemon-stop", "rgmanager", "")
+                : new Operation("leave", call.node(), "");
+    }
+
     CommandReport preview() {
-        return new CommandReport("refused", risk(), List.of(), List.of(), List.of(risk()), List.of());
+        String risk = OwnPart.phasesOf(call.verb()) > 0 && call.nodes().size() != 1
+                ? "ricci is too old to predict this, so it runs without a prediction" : risk();
+        return new CommandReport(CommandReport.REFUSED, risk, List.of(), List.of(), List.of(risk), List.of());
     }
 
     /** The action, if the user has accepted that nothing checks it. */
@@ -46,7 +57,7 @@ record ClassicAction(QuorateCall call, NodeStatus status) {
             case SERVICE_RESUME -> "unfreeze";
             case NODE_DRAIN -> "maintenance-on";
             case NODE_RESUME -> "maintenance-off";
-            case START -> call.node().isEmpty() ? "" : "join";
+            case START -> call.nodes().size() == 1 ? "join" : "";
             case STOP -> call.node().isEmpty() ? "" : "leave";
             case SERVICE_UNLOCK -> "unlock";
             case NODE_FENCE -> "fence";

@@ -88,10 +88,9 @@ final class ClusterApi {
         var cluster = clusters.of(call);
         var members = cluster.state().status().nodes().stream().filter(ClusterStatus.Node::member)
                 .map(ClusterStatus.Node::name).toList();
-        RicciClient.stopServices(members.stream().map(cluster::on).toList(), call.user());
-        for (String node : members) {
-            cluster.on(node).start(new Operation("leave", node, ""), call.user());
-        }
+        // Nothing stops unless every member is connected.
+        members.forEach(cluster::on);
+        new JointCommand(cluster, "stop", members, call.user()).run();
     }
 
     private Task start(Exchange call, String actions, BiFunction<Cluster, String, RicciClient> where)

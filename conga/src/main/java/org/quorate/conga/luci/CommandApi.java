@@ -37,6 +37,9 @@ final class CommandApi {
                     .summary("Run such a command with --dry-run").takes(QuorateCall.class)
                     .returns(CommandReport.class);
         }
+        router.add("POST", DraftApi.CLUSTER + "/cluster-" + RUN, Permission.NODE, this::runJointly)
+                .summary("Run quorate start or stop on each of its nodes, which needs no ssh")
+                .takes(QuorateCall.class).returns(Task[].class);
         router.add("POST", DraftApi.CLUSTER + "/config-" + RUN, Permission.APPLY, this::apply)
                 .summary("Run quorate config apply with your draft").takes(Update.class).returns(Task.class);
         // The nodes run the draft's agents to test it, which is as powerful as applying it.
@@ -86,11 +89,21 @@ final class CommandApi {
         return task;
     }
 
+    private List<Task> runJointly(Exchange call) throws IOException {
+        var order = order(call, Permission.NODE);
+        var command = JointCommand.of(clusters.of(call), order.call(), order.by());
+        if (!order.call().force()) {
+            preview(call, order).requirePassed();
+        }
+        return command.run();
+    }
+
     private CommandReport preview(Exchange call, CommandOrder order) throws IOException {
         var cluster = clusters.of(call);
         // Only a member knows what the start of a node does to the running services.
         var agents = order.call().verb() == Verb.START && cluster.state().status().servicesKnown()
-                ? cluster.peersOtherThan(order.call().node()) : agentsFor(cluster, order.call());
+                ? cluster.peersOtherThan(order.call().nodes().size() == 1 ? order.call().node() : "")
+                : agentsFor(cluster, order.call());
         return send(agents, PREVIEW, order, CommandReport.class)
                 .orElseGet(() -> new ClassicAction(order.call(), cluster.state().status()).preview());
     }
@@ -109,7 +122,8 @@ final class CommandApi {
             try {
                 return Optional.of(agent.send("POST", path, order, type));
             } catch (ApiException refused) {
-                if (refused.status() != 404) {
+                // A ricci of release 0.5.0 has the route, but takes only one node in a start.
+                if (refused.status() != 404 && !(refused.status() == 400 && order.call().nodes().size() > 1)) {
                     throw refused;
                 }
             }

@@ -29,7 +29,9 @@ record KnownNames(Cluster cluster) {
     }
 
     void require(QuorateCall call) throws IOException {
-        requireNode(call.node());
+        for (String node : call.nodes()) {
+            requireNode(node);
+        }
         // A service that was removed and still runs is known only as the subject of a problem.
         if (cluster.state().problems().stream().noneMatch(one -> one.subject().equals(call.service()))) {
             requireService(call.service());

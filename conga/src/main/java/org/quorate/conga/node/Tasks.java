@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.conga.command.CommandFiles;
 import org.quorate.conga.command.CommandOrder;
+import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
@@ -50,6 +51,9 @@ public final class Tasks {
 
     private record Stored(Task task, long pid) {}
 
+    /** An order to run {@code quorate}, and the command line that carries it out. */
+    private record Invocation(CommandOrder order, List<String> arguments) {}
+
     Tasks(Paths paths, Path folder, Changes changes, boolean installs) throws IOException {
         this.installs = installs;
         this.paths = paths;
@@ -69,12 +73,22 @@ public final class Tasks {
         return start(order, Optional.empty());
     }
 
-    /** The same for a call of {@code quorate}. */
+    /** Starts a call of {@code quorate} as a task, or returns the task with its id. */
     public Task start(CommandOrder order) throws IOException, InterruptedException {
-        return start(new Task.Order(order.id(), Operation.of(order.call()), order.by()), Optional.of(order));
+        return start(new Invocation(order, order.call().arguments("--json")));
     }
 
-    private Task start(Task.Order order, Optional<CommandOrder> called) throws IOException, InterruptedException {
+    /** Starts this node's part in a start or stop as a task, or returns the task with its id. */
+    public Task start(OwnPart part) throws IOException, InterruptedException {
+        return start(new Invocation(part.order(), part.arguments()));
+    }
+
+    private Task start(Invocation called) throws IOException, InterruptedException {
+        var order = called.order();
+        return start(new Task.Order(order.id(), Operation.of(order.call()), order.by()), Optional.of(called));
+    }
+
+    private Task start(Task.Order order, Optional<Invocation> called) throws IOException, InterruptedException {
         var end = Clock.MONOTONIC.now().plus(PATIENCE);
         for (long seen = changes.count(); mustWait(order) && Clock.MONOTONIC.now().isBefore(end);
                 seen = changes.count()) {
@@ -87,7 +101,7 @@ public final class Tasks {
         return !tasks.containsKey(order.id()) && !obstacles(order.operation()).isEmpty();
     }
 
-    private synchronized Task startNow(Task.Order order, Optional<CommandOrder> called) throws IOException {
+    private synchronized Task startNow(Task.Order order, Optional<Invocation> called) throws IOException {
         if (tasks.containsKey(order.id())) {
             return find(order.id());
         }
@@ -95,14 +109,14 @@ public final class Tasks {
             throw ApiException.conflict("ricci installs no packages here; add -I to RICCI_OPTS and restart it");
         }
         var command = new ArrayList<>(List.of("sh", "-c", WRAPPER, file(order.id(), "exit").toString()));
-        command.addAll(called.map(one -> one.call().arguments("--json"))
-                .orElseGet(() -> order.operation().command(paths)));
+        command.addAll(called.map(Invocation::arguments).orElseGet(() -> order.operation().command(paths)));
         makeRoom(order.operation());
         var task = new Task(order.id(), order.operation(), order.by(), System.currentTimeMillis(), "running", "",
-                called.map(one -> one.call().command()).orElse(List.of()), "", List.of());
+                called.map(one -> one.order().call().command()).orElse(List.of()), "", List.of());
         store(new Stored(task, 0));
         var files = filesOf(order.id());
-        var builder = called.isPresent() ? files.process(paths, command, called.get()) : files.process(paths, command);
+        var builder = called.isPresent() ? files.process(paths, command, called.get().order())
+                : files.process(paths, command);
         var process = ChildProcess.start(builder).process();
         children.add(task.id());
         process.onExit().thenRun(() -> {

@@ -7,6 +7,7 @@ import java.util.List;
 import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.command.CommandOrder;
 import org.quorate.conga.command.DryRuns;
+import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.ApiException;
@@ -81,6 +82,12 @@ final class AgentApi implements Router.Endpoint {
             var order = call.document(CommandOrder.class);
             call.describe(order.call().line() + " for " + order.by() + ", task " + order.id());
             return node.tasks().start(order);
+        });
+        router.add("POST", V1 + "commands/own-part", Access.FULL, call -> {
+            var part = call.document(OwnPart.class);
+            call.describe(String.join(" ", part.arguments()) + " for " + part.order().by() + ", task "
+                    + part.order().id());
+            return node.tasks().start(part);
         });
         // FULL, because a prediction runs agents, and those of a draft can be any program.
         router.add("POST", V1 + "commands/preview", Access.FULL, call -> {

@@ -75,6 +75,7 @@ class LuciTest {
             SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-commands
             SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-commands/preview
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-commands, POST ~/node-commands/preview
+            OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/cluster-commands
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-commands, POST ~/fence-commands/preview
             CONFIGURATOR CLUSTER_ADMIN: POST ~/config-commands, POST ~/config-commands/preview
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test

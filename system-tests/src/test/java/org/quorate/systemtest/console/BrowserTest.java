@@ -133,6 +133,12 @@ class BrowserTest {
         onARunningCluster("ties");
     }
 
+    @Test
+    @Tag("nightly")
+    void consoleStartsAndStopsNodesWithoutSsh() throws Exception {
+        onARunningCluster("joins");
+    }
+
     private void onARunningCluster(String scenario) throws Exception {
         try (var machines = Machines.boot(folder, 3)) {
             for (var machine : machines.all()) {

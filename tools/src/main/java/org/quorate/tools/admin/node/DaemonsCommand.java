@@ -1,6 +1,8 @@
 package org.quorate.tools.admin.node;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,14 +13,17 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.Touched;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.ChangeWatch;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.PlannedChange;
@@ -52,6 +57,13 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
     /** For the console, which reaches the nodes through ricci. */
     @Option(names = "--suppose-reached", hidden = true)
     private boolean supposeReached;
+
+    /**
+     * For the console, which has the whole change predicted on one node, and then runs each phase on all nodes. The
+     * first of the named nodes is this one.
+     */
+    @Option(names = "--own-part", hidden = true)
+    private Optional<Integer> ownPhase = Optional.empty();
 
     /** {@code quorate start}. */
     @Command(name = "start", description = "Start the cluster software on this node, on others, or on all.")
@@ -87,6 +99,17 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 requireAllReached(missed, "started on", idle);
             });
         }
+
+        /** The only phase. Its steps wait for the other nodes by themselves. */
+        @Override
+        void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
+                throws IOException {
+            var steps = new NodeSteps(Duration.ofSeconds(NodeSteps.USUAL_SECONDS), progress);
+            if (NodeStates.of(here, steps).managing().isEmpty()) {
+                steps.beginChanging();
+                new NodeDaemons(steps).start(here, nodes, false);
+            }
+        }
     }
 
     /** {@code quorate stop}. */
@@ -116,24 +139,26 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 effect = effect.and(new NodeEffects(paths, targets.config(), options.steps())
                         .ofStop(nodes, targets.all(), status));
             }
-            boolean several = nodes.managing().size() > 1;
-            if (several && !status.servicesKnown() && (status.quorum().quorate() || !status.member())) {
+            if (nodes.managing().size() > 1 && !status.servicesKnown()
+                    && (status.quorum().quorate() || !status.member())) {
                 effect = effect.noting(IN_TURN + "rgmanager does not run on this node; use another member");
             }
             var staying = status.nodes().stream().filter(ClusterStatus.Node::rgmanager).map(ClusterStatus.Node::name)
                     .filter(node -> !targets.names().contains(node)).findFirst();
-            var handover = targets.includeSelf() && options.waits() && staying.isPresent()
-                    ? Handover.of(paths, staying.get(), effect, options.settleWait()) : Optional.<Handover>empty();
+            var moving = effect.services().stream().filter(one -> one.interrupted() && !one.stranded())
+                    .map(one -> ServiceName.parse(one.name())).toList();
+            var reporter = staying.filter(_ -> targets.includeSelf() && options.waits() && !moving.isEmpty());
+            var settle = options.settleWait();
             var steps = new NodeSteps(STOP_LIMIT, options.progress());
             return new PlannedChange(effect, !nodes.members().isEmpty(),
                     status.servicesKnown() && !targets.includeSelf(), progress -> {
                         steps.beginChanging();
-                        var began = Clock.MONOTONIC.now();
-                        if (several && status.servicesKnown()) {
-                            endTogether(paths, targets, status).ifPresent(why -> progress.println(IN_TURN + why));
-                        }
+                        var watch = new ChangeWatch(paths, settle, Touched.ofServices(moving), Clock.MONOTONIC.now());
+                        endTogether(paths, nodes, targets.includeSelf(), status)
+                                .ifPresent(why -> progress.println(IN_TURN + why));
                         new NodeDaemons(steps).stopManagers(nodes.reached());
-                        var trouble = handover.flatMap(one -> one.await(began, progress));
+                        var trouble = reporter.isEmpty() ? Optional.<String>empty()
+                                : watch.awaitThrough(reporter.get(), progress);
                         new NodeDaemons(steps).stopOthers(nodes.reached());
                         if (trouble.isPresent()) {
                             throw new IOException("the cluster software has stopped, but " + trouble.get()
@@ -143,10 +168,30 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                     });
         }
 
-        /** Returns why the rgmanagers could not be told to end at one moment, if so. */
-        private static Optional<String> endTogether(Paths paths, Targets targets, ClusterStatus status) {
+        /** The first phase stops the services, and the second the other daemons. */
+        @Override
+        void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
+                throws IOException {
+            var steps = new NodeSteps(STOP_LIMIT, progress);
+            steps.beginChanging();
+            if (phase == 1) {
+                // The order fails if that of another node came first, which does no harm.
+                var status = statusOf(paths);
+                endTogether(paths, NodeStates.of(nodes, status), true, status);
+                new NodeDaemons(steps).stopManagers(here);
+            } else {
+                new NodeDaemons(steps).stopOthers(here);
+            }
+        }
+
+        /** Tells several rgmanagers to end at one moment, if this node's can pass that on. Returns why it failed. */
+        private static Optional<String> endTogether(Paths paths, NodeStates nodes, boolean includeSelf,
+                ClusterStatus status) {
+            if (nodes.managing().size() < 2 || !status.servicesKnown()) {
+                return Optional.empty();
+            }
             // The file on the disk may have an edit that was never applied, so the ids come from the cluster.
-            var ids = status.nodes().stream().filter(node -> targets.nodes().managing().contains(node.name()))
+            var ids = status.nodes().stream().filter(node -> nodes.managing().contains(node.name()))
                     .map(ClusterStatus.Node::id).toList();
             try {
                 return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.ShutDown(ids)))
@@ -155,7 +200,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 return Optional.of("rgmanager on this node is of an older release");
             } catch (IOException gone) {
                 // One without services may exit before its answer has left.
-                return Optional.of("rgmanager does not answer on this node").filter(_ -> !targets.includeSelf());
+                return Optional.of("rgmanager does not answer on this node").filter(_ -> !includeSelf);
             }
         }
     }
@@ -167,12 +212,34 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
 
     abstract PlannedChange plan(Paths paths, Targets targets, ChangeOptions options) throws IOException;
 
+    /** Takes the steps of one phase {@code here}, while the other {@code nodes} take theirs. */
+    abstract void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
+            throws IOException;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (all && !named.isEmpty()) {
             throw new WrongInput("give either --all or nodes");
         }
-        return options.run(paths -> plan(paths, targets(paths), options));
+        return options.run(paths -> ownPhase.isPresent() ? ownPart(paths, ownPhase.get())
+                : plan(paths, targets(paths), options));
+    }
+
+    /** The console shows only the message of a failure, so the message includes what the steps have printed. */
+    private PlannedChange ownPart(Paths paths, int phase) throws WrongInput {
+        if (named.isEmpty()) {
+            throw new WrongInput("'--own-part' needs the nodes, beginning with this one");
+        }
+        var here = List.of(new NodeShell(named.getFirst()).isThisMachine() ? named.getFirst() : "localhost");
+        return new PlannedChange(Effect.NONE, true, false, _ -> {
+            var printed = new StringWriter();
+            try {
+                takeOwnPart(paths, phase, here, named, new PrintWriter(printed));
+            } catch (IOException failed) {
+                throw new IOException(printed.toString().lines().reduce("", (_, last) -> last.strip() + "; ")
+                        + failed.getMessage(), failed);
+            }
+        });
     }
 
     private static void requireAllReached(Map<String, String> unreached, String done, List<String> reached)

@@ -84,12 +84,12 @@ public record NodeDaemons(NodeSteps steps) {
         stopOthers(nodes);
     }
 
-    /** The first half of that. */
+    /** Stops rgmanager, and with it the services. */
     public void stopManagers(List<String> nodes) throws IOException {
         steps.change("Stopping rgmanager", nodes, STOP_SERVICES, "");
     }
 
-    /** The second half. */
+    /** Stops the daemons that remain once rgmanager has stopped. */
     public void stopOthers(List<String> nodes) throws IOException {
         steps.change("Stopping the other daemons", nodes, STOP, "");
     }
