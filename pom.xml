@@ -54,6 +54,8 @@
     <quorate.tags.quick>!system &amp; !installed &amp; (${quorate.tags})</quorate.tags.quick>
     <!-- How many JVMs run a module's quick tests. Two are for the modules that most others wait for. -->
     <quorate.quick.forks>1</quorate.quick.forks>
+    <!-- Whether the quick tests run only a sample of their seeds and modes; see the class Sample. CI runs all. -->
+    <quorate.sample>true</quorate.sample>
     <skipTests>false</skipTests>
     <quorate.skip.quick-tests>${skipTests}</quorate.skip.quick-tests>
     <quorate.skip.system-tests>${skipTests}</quorate.skip.system-tests>
@@ -364,6 +366,11 @@
               <groups>${quorate.tags.quick}</groups>
               <forkCount>${quorate.quick.forks}</forkCount>
               <skipTests>${quorate.skip.quick-tests}</skipTests>
+              <systemPropertyVariables>
+                <quorate.sample>${quorate.sample}</quorate.sample>
+                <!-- Without the optimizing JIT, a real password hash of luci takes a second. -->
+                <quorate.test.password-rounds>1000</quorate.test.password-rounds>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
@@ -415,6 +422,7 @@
       <properties>
         <quorate.tags>any() | none()</quorate.tags>
         <quorate.tags.quick>${quorate.tags}</quorate.tags.quick>
+        <quorate.sample>false</quorate.sample>
       </properties>
     </profile>
     <profile>
@@ -443,6 +451,9 @@
     <profile>
       <!-- The module simulation writes the report. -->
       <id>coverage</id>
+      <properties>
+        <quorate.sample>false</quorate.sample>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.testing.Sample;
 
 class FailureCauseTest {
     private static final Pattern CASE = Pattern.compile("(?ms)^== ([^:]+): (.*?)\n(.*?)^=> ?(.*?)$");
@@ -97,7 +98,7 @@ class FailureCauseTest {
     void anyOutputGivesOneShortPrintableLine() throws IOException {
         String table = table();
         var odd = List.of("\n", "\r", "\0", "\033", "\033[", "\u009b", "\u2028", "\u202e", "\ud83d\ude00", " ", SECRET);
-        for (int seed = 0; seed < 2000; seed++) {
+        for (int seed = 0; seed < Sample.of(2000); seed++) {
             var random = new Random(seed);
             String output = Stream.generate(() -> {
                 int from = random.nextInt(table.length() - 400);

@@ -23,6 +23,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Location;
 import org.quorate.config.xml.Problem;
+import org.quorate.testing.Sample;
 
 /**
  * Files that are damaged by chance: reading, judging and changing them ends without an exception, whatever they are.
@@ -31,7 +32,7 @@ import org.quorate.config.xml.Problem;
 @Timeout(60)
 class ClusterFuzzTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
-    private static final int ROUNDS = Integer.getInteger("quorate.fuzz.rounds", 4_000);
+    private static final int ROUNDS = Sample.of(Integer.getInteger("quorate.fuzz.rounds", 4_000));
     private static final List<String> DICTIONARY = List.of("<", ">", "/>", "</", "\"", "'", "&", "&lt;", "&#10;",
             "&#x1F600;", "<!--", "-->", "<![CDATA[", "]]>", "<?", "?>", "<!DOCTYPE x>", "\r", "\r\n", "\n", "\t", "=",
             " name=\"\"", "config_version=\"-1\"", "99999999999", "\u0000", "\ufeff", "\u00e4", "\u2028",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
+import org.quorate.testing.Sample;
 
 /** An administrator tests fencing on a healthy cluster. */
 class FenceNodeTest {
@@ -16,7 +17,7 @@ class FenceNodeTest {
     @CsvSource({"two-nodes.conf,1,2", "two-nodes.conf,2,1", "three-nodes.conf,1,3", "three-nodes.conf,3,2",
         "five-nodes.conf,4,1"})
     void cutsThePowerOfAMemberOnce(String fixture, int by, int victim) {
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 10; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(10); seed++) {
             var trace = new ArrayList<String>();
             Scenario.always(Simulation.of(seed, fixture), fixture.startsWith("two")).tracedTo(trace::add)
                     .with(site -> site.strike(Duration.ofSeconds(60), () -> {

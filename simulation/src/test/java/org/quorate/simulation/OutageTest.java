@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.testing.Sample;
 
 /** The network fails for longer than the token timeout and returns, with nobody there to help. */
 class OutageTest {
@@ -54,7 +55,7 @@ class OutageTest {
         "five-nodes.conf, 1 2 3 4 5, 0", "five-nodes.conf, 2 5 1 4 3, 4", "five-nodes.conf, 12 34 5, 4"})
     void partitionsWithoutQuorumMergeAndNoDaemonExits(String fixture, String partitions, int apart) {
         var parts = List.of(partitions.split(" ")).stream().map(OutageTest::ids).toList();
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS); seed++) {
             run(seed, fixture, site -> {
                 site.world().watch(events::add);
                 IntStream.range(1, parts.size()).forEach(i -> site.world().time().after(
@@ -71,7 +72,7 @@ class OutageTest {
     void aFencedNodeThatWaitsAloneJoinsAndNothingStops(int waiting) {
         var loser = new NodeId(waiting);
         var winner = new NodeId(3 - waiting);
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS); seed++) {
             run(seed, "two-nodes.conf", site -> {
                 site.fences().unreachable(loser, winner);
                 var mend = cut(site, List.of(loser), List.of(winner));

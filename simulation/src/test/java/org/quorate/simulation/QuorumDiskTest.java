@@ -18,6 +18,7 @@ import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.disk.SimulatedDisk;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.testing.Sample;
 
 /** Whole clusters with a quorum disk. */
 class QuorumDiskTest {
@@ -64,7 +65,7 @@ class QuorumDiskTest {
           five  | 1          | cut 01, lower-score 234     | 234
         """)
     void survivorsNeverLoseQuorumAndACutOffNodeIsFencedOnce(String nodes, int votes, String faults, String survivors) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS_PER_CASE; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(SEEDS_PER_CASE); seed++) {
             var expected = new ArrayList<NodeId>();
             QuorumDiskScenario.withoutFaults(seed, nodes + "-nodes.conf", "votes='" + votes + "'")
                     .with(site -> site.world().watch(this::record))

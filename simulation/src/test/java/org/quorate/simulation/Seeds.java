@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.quorate.testing.Sample;
 
 /**
  * A scenario and the seeds that it runs with. {@code -Dquorate.seed=N} runs one seed only, {@code -Dquorate.seeds=N} so
@@ -16,7 +17,7 @@ record Seeds(String name, int usualCount, LongFunction<Simulation> scenario) {
     private static final Long ONLY = Long.getLong("quorate.seed");
 
     void checkFirstTwentieth() {
-        check(0, Math.ceilDiv(count(), 20));
+        check(0, Sample.of(Math.ceilDiv(count(), 20)));
     }
 
     void checkRest() {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.testing.Sample;
 
 /** Two nodes that lose each other: who is cut off, when, and who never is. */
 class TwoNodeFencingTest {
@@ -58,7 +59,7 @@ class TwoNodeFencingTest {
     @ParameterizedTest
     @EnumSource
     void fencesExactlyOneOfTwoHealthyNodes(Trouble trouble) {
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS); seed++) {
             var cuts = cuts(seed, MINUTE.multipliedBy(5), site -> site.strike(MINUTE, () -> {
                 cut(site);
                 trouble.change.accept(site);
@@ -75,7 +76,7 @@ class TwoNodeFencingTest {
         // Both services prefer node2, which would lose a tie.
         var conf = Simulation.text("two-nodes.conf").replace(" nofailback=\"1\"", "").replace("\"600\"", "\"10000\"")
                 .replace("<service name=\"web\"", "<service name=\"web\" domain=\"second\"");
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS / 4; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS / 4); seed++) {
             var lines = new ArrayList<String>();
             Scenario.checked(seed, "", conf).with(site -> {
                 List.of(ONE, TWO).forEach(id -> site.fences().switchWithin(id, Duration.ofSeconds(seconds)));

@@ -22,6 +22,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.testing.Sample;
 
 /** Invariants under random faults: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */
 @Tag("system")
@@ -41,7 +42,7 @@ class MembershipPropertiesTest {
     private record Installed(String by, Set<String> members) {}
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Sample.of(SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")

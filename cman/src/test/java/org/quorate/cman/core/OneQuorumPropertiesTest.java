@@ -20,6 +20,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.testing.Sample;
 import org.quorate.time.Moment;
 
 /**
@@ -42,7 +43,8 @@ class OneQuorumPropertiesTest {
 
     static LongStream seeds() {
         long first = Long.getLong("quorate.first", 0);
-        return LongStream.range(first, first + Long.getLong("quorate.seeds", 70) * Long.getLong("quorate.factor", 1));
+        return LongStream.range(first,
+                first + Sample.of(Long.getLong("quorate.seeds", 70) * Long.getLong("quorate.factor", 1)));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -22,6 +22,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.testing.Sample;
 import org.quorate.time.Chance;
 import org.quorate.whatif.Prediction;
 
@@ -33,7 +34,7 @@ class PredictedQuorumTest {
     private final SimulatedCluster cluster = new SimulatedCluster();
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Sample.of(SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")

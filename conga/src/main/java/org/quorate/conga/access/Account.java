@@ -24,7 +24,8 @@ record Account(String name, String hash, Map<String, Role> roles, List<ApiToken>
     static final String EVERYWHERE = "*";
 
     static final String USER_NAME = "\\w[\\w.@-]{0,63}";
-    private static final int ROUNDS = 600_000;
+    /** Of PBKDF2, for new hashes. Only the quick tests set fewer. */
+    private static final int ROUNDS = Integer.getInteger("quorate.test.password-rounds", 600_000);
 
     Account {
         ApiException.require(name, USER_NAME + "|@\\w[\\w .@-]{0,63}",

@@ -1,6 +1,7 @@
 package org.quorate.dlm.core;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.testing.Sample;
 
 /** Whole clusters at random, from seeds; a failing seed replays exactly. */
 class LockClusterTest {
@@ -24,7 +25,7 @@ class LockClusterTest {
 
     private static void runAll(int size, int quorum, int first) {
         long only = Long.getLong("quorate.seed", -1);
-        for (long seed = FIRST_SEED + first; seed < FIRST_SEED + first + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + first; seed < FIRST_SEED + first + Sample.of(SEEDS); seed++) {
             if (only < 0 || seed == only) {
                 run(seed, size, quorum);
             }

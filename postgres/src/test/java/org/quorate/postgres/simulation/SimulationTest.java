@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.testing.Sample;
 
 /**
  * The core of two to four instances with a model of PostgreSQL and its WAL, under random faults. No server is writable
@@ -18,7 +19,7 @@ class SimulationTest {
 
     @Test
     void noAcknowledgedCommitIsLostAndTheClusterComesBack() {
-        run(Long.getLong("quorate.first", 1), SEEDS);
+        run(Long.getLong("quorate.first", 1), Sample.of(SEEDS));
     }
 
     @Test

@@ -7,14 +7,14 @@ import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder.Ban;
 import org.quorate.api.rgmanager.ServiceOrder.LiftBan;
 
 /** Bans of a node for a service, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class BansTest extends OrderCases {
     BansTest(boolean central) {
         super(central);

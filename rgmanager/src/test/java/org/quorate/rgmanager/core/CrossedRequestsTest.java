@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.testing.Sample;
 
 /** Orders on several nodes for a service that starts nowhere, so that the nodes ask each other to start it. */
 class CrossedRequestsTest {
@@ -25,7 +26,7 @@ class CrossedRequestsTest {
         service:web | ip:10.0.0.1 | <service name='web'><ip address='10.0.0.1'/></service>
         """)
     void everyOrderIsAnsweredAndTheServiceComesBack(String service, String resource, String definition) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(SEEDS); seed++) {
             var chance = new Random(seed);
             var world = new World(chance, 3, () -> Fixture.configuration(3, definition));
             pass(world, 15_000);

@@ -16,6 +16,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.testing.Sample;
 
 /** Services that were busy, or requested twice, when they were to be placed. */
 class DeferredPlacementsTest {
@@ -77,7 +78,7 @@ class DeferredPlacementsTest {
 
     @Test
     void failsBackAServiceThatWasBusy() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, "<service name='web' domain='third'><ip address='10.0.0.1'/></service>");
             // Whatever is under way at each moment in which the best node is away or back.
             for (int round = 0; round < 4; round++) {
@@ -95,7 +96,7 @@ class DeferredPlacementsTest {
 
     @Test
     void restartsDependentsForAnyInterleaving() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, "<service name='db'><ip address='10.0.0.1'/></service>"
                     + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>");
             for (int target : new int[] {1, 2, 3, 1}) {
@@ -108,7 +109,7 @@ class DeferredPlacementsTest {
 
     @Test
     void keepsADependentIfItsDependencyHasRecovered() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 10; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(10); seed++) {
             var world = world(seed, 1, "<service name='db'><ip address='10.0.0.1'/></service>"
                     + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>");
             // Its check lasts while what it depends on fails and recovers.
@@ -220,7 +221,7 @@ class DeferredPlacementsTest {
 
     @Test
     void twoStartsAtOnceLeaveAnExclusiveServiceAlone() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 1, """
                     <service name='a' autostart='0' exclusive='1'><ip address='10.0.0.1'/></service>
                     <service name='b' autostart='0' exclusive='1'><ip address='10.0.0.2'/></service>""");
@@ -233,7 +234,7 @@ class DeferredPlacementsTest {
 
     @Test
     void skipsANodeThatHasJustBecomeFull() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 60; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(60); seed++) {
             var world = world(seed, 3, """
                     <service name='web'><ip address='10.0.0.1'/></service>
                     <service name='alone' autostart='0' exclusive='1'><ip address='10.0.0.2'/></service>""");
@@ -270,7 +271,7 @@ class DeferredPlacementsTest {
 
     @Test
     void disableWinsOverAConcurrentStart() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             act(world, 1, ServiceRequest.STOP_USER, "web", 0);
             world.ask(world.node(2), new RgRequest.Act(ServiceRequest.ENABLE, ServiceName.parse("web"), 0, false));
@@ -285,7 +286,7 @@ class DeferredPlacementsTest {
     /** Somebody who wants to start it has just heard that it runs, and writes so. */
     @Test
     void disabledVmStaysDisabledWhenFoundRunning() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 100; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(100); seed++) {
             var world = world(seed, 3, "<vm name='guest'/>");
             int owner = record(world, "vm:guest").owner();
             int asking = owner % 3 + 1;
@@ -305,7 +306,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void anAutomaticServiceThatChangesAsAWholeComesBack(String mode) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, mode, DOMAINS
                     + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"
@@ -321,7 +322,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void restartsAServiceAfterAFailedPartialStop(String mode) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/><ip address='10.0.0.2'/>"
                     + "</service>");
             // The stop of the whole service must not end before node 1 has heard of it, and the agent is repaired.
@@ -367,7 +368,7 @@ class DeferredPlacementsTest {
     void startsAServiceWhenMembersUpdateAtDifferentTimes() {
         String services = "<service name='db' domain='third'><ip address='10.0.0.1'/></service>"
                 + "<service name='web' depend='service:db'><ip address='10.0.0.2'/></service>";
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 100; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(100); seed++) {
             var world = world(seed, 3, services);
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS + services
                     + "<service name='a'/><service name='b'/><service name='c'/><service name='d'/>"));
@@ -379,7 +380,7 @@ class DeferredPlacementsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", CENTRAL})
     void restartsAServiceIfTheConfigurationArrivesTwice(String mode) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, mode, "<service name='web'><ip address='10.0.0.1'/></service>");
             var owner = world.node(record(world, "web").owner());
             var next = Fixture.configuration(2, 3, mode, DOMAINS
@@ -396,7 +397,7 @@ class DeferredPlacementsTest {
 
     @Test
     void restartsAServiceIfMembersCannotAgreeDuringTheChange() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 20; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(20); seed++) {
             var world = world(seed, 3, "<service name='web'><ip address='10.0.0.1'/></service>");
             world.configure(() -> Fixture.configuration(2, 3, DOMAINS
                     + "<service name='web' nfslock='1'><ip address='10.0.0.1'/></service>"

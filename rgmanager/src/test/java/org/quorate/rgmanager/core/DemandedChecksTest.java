@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -16,7 +16,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 
 /** The status checks of {@code quorate check --now}, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class DemandedChecksTest extends OrderCases {
     private static final ServiceOrder CHECK = new ServiceOrder.RunChecks();
     /** No regular check comes in between. */

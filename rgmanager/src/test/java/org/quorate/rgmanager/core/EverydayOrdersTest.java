@@ -13,6 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceOrder.Ban;
@@ -24,7 +25,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 
 /** What holds for all orders that RHCS does not have, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class EverydayOrdersTest extends OrderCases {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
 

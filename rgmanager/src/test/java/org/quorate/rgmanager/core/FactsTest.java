@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -20,7 +20,7 @@ import org.quorate.wire.internal.ServiceFacts;
 
 /** The facts for the verdict, for each kind of service and recovery, as every member tells them. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class FactsTest {
     private static final String PLAIN = "<service name='s' recovery='%s'><script name='part'/></service>";
     private static final String SUBTREE =

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -31,7 +32,7 @@ import org.quorate.whatif.Plan;
 
 /** Probes that succeed for another reason than a copy of the resource, and the ways to overrule a finding. */
 @ParameterizedClass(name = "central processing: {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class FalseFindingsTest {
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name='all' ordered='1' nofailback='1'>

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceOrder.HandsOff;
@@ -33,7 +32,7 @@ import org.quorate.wording.Wording;
 
 /** The order "hands off", in both modes of processing. The world's agents fail a test that starts anything twice. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class HandsOffTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
     private static final String DOMAINS = """

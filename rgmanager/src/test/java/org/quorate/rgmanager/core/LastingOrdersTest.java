@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
@@ -21,7 +22,7 @@ import org.quorate.wire.internal.OrderFacts;
 
 /** The orders that last by themselves, in a cluster without {@code keep_orders}; in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class LastingOrdersTest {
     private static final ServiceName WEB = OrderCases.WEB;
     private static final String SERVICES = OrderCases.DOMAINS + OrderCases.PLAIN + OrderCases.REPLICATED + """

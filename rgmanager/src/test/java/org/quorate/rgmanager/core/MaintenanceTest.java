@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.testing.Sample;
 
 /** A node in maintenance: three nodes and their managers on virtual time, deciding each for itself and centrally. */
 class MaintenanceTest {
@@ -95,7 +96,7 @@ class MaintenanceTest {
     @ParameterizedTest
     @ValueSource(strings = {EACH, ONE})
     void movesServicesAwayOnceAndBackAfterwards(String how) {
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 12; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(12); seed++) {
             begin(seed, how);
             assertThat(owners()).as("seed " + seed).containsOnlyKeys("a", "b", "c", "bound").containsValue(3);
             assertThat(owners().values()).containsOnly(3);

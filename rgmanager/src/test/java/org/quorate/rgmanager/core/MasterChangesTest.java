@@ -14,6 +14,7 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.testing.Sample;
 
 /** One member decides for all, and another one when that is gone; and what a member learns that comes later. */
 class MasterChangesTest {
@@ -84,7 +85,7 @@ class MasterChangesTest {
 
     @Test
     void answersAndStartsTheServiceDespiteLosingTheMaster() {
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS); seed++) {
             begin(seed, "central_processing=\"1\"");
             var chance = new Random(seed);
             int owner = record(3).owner();
@@ -114,7 +115,7 @@ class MasterChangesTest {
 
     @Test
     void newMasterHandlesPendingEvents() {
-        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + Sample.of(SEEDS); seed++) {
             begin(seed, 5, "central_processing=\"1\"");
             if (record(2).owner() != 3) {
                 world.ask(world.node(2), new RgRequest.Act(ServiceRequest.RELOCATE, A, 3, false));

@@ -15,6 +15,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.testing.Sample;
 
 /** A VM moves while it runs: its lock follows, and whoever dies meanwhile, it runs once. */
 class MigrationTest {
@@ -112,7 +113,7 @@ class MigrationTest {
     @ParameterizedTest(name = "{0} dies")
     @CsvSource({"source", "target", "third"})
     void vmRunsOnceAfterAnyNodeFails(String victim) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 60; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(60); seed++) {
             var world = world(seed);
             int owner = record(world, 1).owner();
             int target = other(owner);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
@@ -28,7 +29,7 @@ import org.quorate.whatif.Preview;
 
 /** Previews of starting and stopping nodes, beside what then happens. web and db run on n1, and shop on n2. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class NodePreviewTest extends OrderCases {
     private static final String SHOP = """
             <service name="shop" depend="service:web" apart="web" domain="first"><script name="shop"/></service>""";

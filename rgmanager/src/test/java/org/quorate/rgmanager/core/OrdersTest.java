@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -20,7 +20,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 
 /** The administrator's orders, after the managers have lost their records; in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class OrdersTest {
     private static final String SERVICES = """
             <service name="old"><script name="old"/></service>

@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.whatif.ServiceForecast;
+import org.quorate.testing.Sample;
 import org.quorate.time.Chance;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Remark;
@@ -276,7 +277,7 @@ class PredictedServicesTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Sample.of(SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")

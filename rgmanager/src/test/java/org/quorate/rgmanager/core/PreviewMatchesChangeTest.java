@@ -23,6 +23,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.Agents;
 import org.quorate.rgmanager.core.tree.Xml;
 import org.quorate.rgmanager.whatif.ChangePreview;
+import org.quorate.testing.Sample;
 
 /** A change of configuration does exactly what was foretold of it: no agent more, no agent less. */
 class PreviewMatchesChangeTest {
@@ -31,7 +32,7 @@ class PreviewMatchesChangeTest {
     private static final Duration A_WHILE = Duration.ofSeconds(20);
 
     static LongStream seeds() {
-        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+        return LongStream.range(FIRST_SEED, FIRST_SEED + Sample.of(SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -13,13 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
 
 /** No move that the cluster chooses goes to a node that lacks something. All services prefer n1, then n2. */
 @ParameterizedClass(name = "central processing: {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class ReadinessTest {
     private static final String DOMAIN = """
             <failoverdomains><failoverdomain name='all' ordered='1'><failoverdomainnode name='n1' priority='1'/>

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -22,7 +22,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** Services that are not where they should be, in both modes of processing. The domain "first" prefers n1, then n2. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class ReconcilerTest {
     private static final String DOMAINS = """
             <failoverdomains>

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
@@ -19,7 +20,7 @@ import org.quorate.whatif.Preview;
 
 /** A node on which a start has failed is tried last, until something says that it may work. */
 @ParameterizedClass(name = "central processing: {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class RememberedStartsTest {
     private static final String DOMAINS = """
             <failoverdomains><failoverdomain name='d' ordered='1' nofailback='1'>

@@ -7,13 +7,14 @@ import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceOrder.ResetFailures;
 import org.quorate.api.rgmanager.ServiceState;
 
 /** The order that forgets failures, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class ResetFailuresTest extends OrderCases {
     ResetFailuresTest(boolean central) {
         super(central);

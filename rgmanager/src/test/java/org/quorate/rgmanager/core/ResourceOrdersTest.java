@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceOrder.Ban;
 import org.quorate.api.rgmanager.ServiceOrder.LiftBan;
@@ -16,7 +17,7 @@ import org.quorate.api.rgmanager.ServiceOrder.SetManaged;
 
 /** Orders that restart or unmanage one resource, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class ResourceOrdersTest extends OrderCases {
     ResourceOrdersTest(boolean central) {
         super(central);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceChange;
@@ -39,7 +40,7 @@ import org.quorate.wire.internal.OrderFacts;
 
 /** What a pause leaves undone is known on every node, and its end does what the preview says. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class ResumeTest {
     private static final ServiceName A = ServiceName.parse("a");
     private static final String DB = """

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -16,7 +16,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 
 /** The answer to a request that meets another attempt to start its service, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class StartOutcomesTest extends OrderCases {
     private static final String DISABLED = "<service name='web' autostart='0'><script name='app'/></service>";
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
@@ -38,7 +39,7 @@ import org.quorate.wire.internal.Sighting;
 
 /** Orders, recoveries, primaries, running services and predictions go by the same rules, in both modes. */
 @ParameterizedClass(name = "central {0}")
-@ValueSource(booleans = {false, true})
+@MethodSource(ProcessingModes.CENTRAL)
 class StartRuleTest {
     private static final String DOMAINS = """
             <failoverdomains>

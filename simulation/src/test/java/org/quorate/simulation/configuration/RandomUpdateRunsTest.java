@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.quorate.testing.Sample;
 
 /** From two to five nodes, any fault at any step, from seeds. */
 class RandomUpdateRunsTest {
@@ -15,7 +16,7 @@ class RandomUpdateRunsTest {
 
     @Test
     void allNodesConvergeOnOneVersion() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(SEEDS); seed++) {
             var chance = new SplittableRandom(seed);
             List<String> trace = new ArrayList<>();
             int nodes = 2 + chance.nextInt(4);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.testing.Sample;
 
 /** Random and very large CIBs give a valid result that drops nothing silently; see {@link Imported#verified}. */
 class GeneratedCibsTest {
@@ -28,7 +29,7 @@ class GeneratedCibsTest {
 
     @Test
     void anyMixOfResourcesAndConstraintsConverts() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(SEEDS); seed++) {
             CibText cib = new Generator(new Random(seed)).cib();
             try {
                 cib.imported();

@@ -19,6 +19,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.config.ClusterConfig;
+import org.quorate.testing.Sample;
 import org.quorate.wire.Refused;
 
 class KeyPlanTest {
@@ -53,7 +54,7 @@ class KeyPlanTest {
     @ParameterizedTest(name = "{0} commands at once")
     @ValueSource(ints = {1, 2})
     void noFaultSplitsTheMembersAndARerunFinishes(int commands) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + Sample.of(SEEDS); seed++) {
             try {
                 run(new Random(seed), commands);
             } catch (AssertionError wrong) {
