@@ -181,11 +181,6 @@ public final class ManagerMembers {
         return List.copyOf(lost);
     }
 
-    /** Whether a node's manager is ending. */
-    public boolean isExiting(int node) {
-        return exiting.contains(node);
-    }
-
     /** Whether a node is a member, its manager or not. */
     public boolean isMember(int node) {
         return node > 0 && epoch.has(new NodeId(node));

@@ -4,44 +4,22 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.central.EventStep.Loudness;
 
 /** The operations that the event master can request of any member. */
 final class ServiceOperations {
-    /** How often a member is asked that cannot take a service yet, since a new configuration is being taken in. */
-    private static final int PATIENCE = 8;
-    private static final Duration BETWEEN = Duration.ofSeconds(1);
-    /** How often an order is sent after a service that is not where it was. */
+    /** How often an order is repeated because the service has moved meanwhile. */
     private static final int FORWARDS = 4;
 
     private final MasterView cluster;
 
     ServiceOperations(MasterView cluster) {
         this.cluster = cluster;
-    }
-
-    /** What the members refused a service for. */
-    private record Refusals(boolean onlyExclusive, boolean onlyDependency, boolean any) {
-        static final Refusals NONE = new Refusals(true, true, false);
-
-        Refusals and(ServiceResult result) {
-            return new Refusals(onlyExclusive && result == ServiceResult.EXCLUSIVE,
-                    onlyDependency && result == ServiceResult.DEPENDENCY, true);
-        }
-
-        int code() {
-            if (any && onlyExclusive) {
-                return ServiceResult.EXCLUSIVE.code();
-            }
-            return any && onlyDependency ? ScriptCodes.ERR_DEPEND : ScriptCodes.FAIL;
-        }
     }
 
     /**
@@ -56,33 +34,7 @@ final class ServiceOperations {
         if (cluster.record(service).is(FAILED, UNINITIALIZED)) {
             return then.apply(ScriptCodes.ERR_INVALID);
         }
-        return next(service, nodes, Refusals.NONE, then);
-    }
-
-    private EventStep next(ServiceName service, List<Integer> nodes, Refusals refusals, IntFunction<EventStep> then) {
-        boolean cancelled = refusals.any() && cluster.isStopWaiting(service);
-        return nodes.isEmpty() || cancelled ? then.apply(refusals.code())
-                : ask(service, nodes, PATIENCE, refusals, then);
-    }
-
-    private EventStep ask(ServiceName service, List<Integer> nodes, int timesLeft, Refusals refusals,
-            IntFunction<EventStep> then) {
-        int node = nodes.getFirst();
-        var others = nodes.subList(1, nodes.size());
-        return new EventStep.Order(node, ServiceRequest.START_REMOTE, service, 0, answer -> switch (answer.result()) {
-            case SUCCESS -> then.apply(node);
-            case RUNNING -> then.apply(cluster.record(service).owner() == 0 ? node : cluster.record(service).owner());
-            case NO_SERVICE -> timesLeft == 0 ? next(service, others, refusals.and(answer.result()), then)
-                    : new EventStep.Pause(BETWEEN, () -> ask(service, nodes, timesLeft - 1, refusals, then));
-            case FAILURE, NO_NODE, EXCLUSIVE, DEPENDENCY, DEADLOCK ->
-                    next(service, others, refusals.and(answer.result()), then);
-            case ABORTED -> new EventStep.Say(Loudness.ALERT, "service " + service + " failed to stop cleanly on "
-                    + cluster.nameOf(node) + "; stop its resources there, then disable it",
-                    () -> then.apply(ScriptCodes.FAIL));
-            case FROZEN, TRY_AGAIN, NO_QUORUM, INVALID, PERMISSION -> then.apply(answer.result().code());
-            // What became of it is not known: it may be started there.
-            case NOT_HERE, FENCING, SCRIPT, DOMAIN, ORIGINAL_OWNER, WARNING, YES, NO -> then.apply(node);
-        });
+        return new EventRound(cluster, service, then).among(nodes);
     }
 
     /**
@@ -122,7 +74,7 @@ final class ServiceOperations {
         var stop = runs ? ServiceRequest.STOP_USER : ServiceRequest.STOP;
         return new EventStep.Order(whoStops(record), disable ? ServiceRequest.DISABLE : stop, service, 0, answer -> {
             boolean moved = answer.result() == ServiceResult.NOT_HERE || answer.result() == ServiceResult.NO_NODE;
-            // Of a service whose owner is off this only says that it is stopped.
+            // If the owner is off, a disable only records that the service is stopped, and must be repeated.
             boolean half = disable && answer.result() == ServiceResult.SUCCESS && cluster.record(service).is(STOPPED);
             if (timesLeft > 0 && (moved || half)) {
                 return stop(service, disable, timesLeft - 1, then);
@@ -136,7 +88,7 @@ final class ServiceOperations {
         return cluster.isOnline(record.holder()) ? record.holder() : cluster.self();
     }
 
-    /** Has something done by whoever runs a service: migrate, freeze, unfreeze, convalesce. */
+    /** Sends a request to the owner of a service: migrate, freeze, unfreeze, convalesce. */
     EventStep byOwner(ServiceRequest request, ServiceName service, int target, IntFunction<EventStep> then) {
         return cluster.has(service) ? byOwner(request, service, target, FORWARDS, then)
                 : then.apply(ServiceResult.NO_SERVICE.code());

@@ -11,6 +11,7 @@ import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.probe.SightingWrites;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -163,8 +164,7 @@ public final class OrderCalls {
 
     /** The rules between services do not count: a leader follows the ban of its follower. */
     private boolean hasMemberLeft(ServiceName service) {
-        return context.online().stream().anyMatch(node -> context.configuration().allows(service, node)
-                && !context.isMaintained(node) && context.ban(service, node).isEmpty());
+        return context.online().stream().anyMatch(node -> StartRule.isPermitted(context, service, node));
     }
 
     private Answer done(GroupMessage.Ask ask, String what, String warning) {

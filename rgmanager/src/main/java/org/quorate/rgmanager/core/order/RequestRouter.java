@@ -263,8 +263,8 @@ public final class RequestRouter {
             forward(client, act.target(), act, 1);
         } else {
             // An enable without a target starts here, unless maintenance or a rule speaks against this node.
-            boolean elsewhere = act.request() == ENABLE && act.target() == 0 && (context.isMaintained(context.self())
-                    || context.exclusion(act.service(), context.self()).isPresent()
+            boolean elsewhere = act.request() == ENABLE && act.target() == 0
+                    && (new StartRule(context, act.service()).isBarredBesidesDomain(context.self())
                     || context.lack(act.service(), context.self()).isPresent()
                     || context.configuration().relations().concern(act.service())
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);

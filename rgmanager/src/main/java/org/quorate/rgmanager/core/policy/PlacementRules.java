@@ -67,9 +67,8 @@ public final class PlacementRules {
         Predicate<ServiceName> comes = leader -> withLeaders && !records.apply(leader).frozen()
                 && cluster.unmanaged(leader).isEmpty() && failedStart(leader, node).isEmpty()
                 && cluster.sightings(leader).stream().noneMatch(SightingRules::objects) && admits(leader, node, true);
-        return cluster.online().contains(node) && !cluster.isMaintained(node)
-                && cluster.configuration().allows(service, node) && cluster.ban(service, node)
-                        .or(() -> awayFromLeader(service, node, comes)).or(() -> missingInstance(service, node))
+        return cluster.online().contains(node) && StartRule.isPermitted(cluster, service, node)
+                && awayFromLeader(service, node, comes).or(() -> missingInstance(service, node))
                         .or(() -> besideRival(service, node, _ -> false)).or(() -> failedRequirement(service, node))
                         .or(() -> withoutCapacity(relations.of(service).needs, node))
                         .or(() -> againstRoom(service, node)).isEmpty();
@@ -215,9 +214,9 @@ public final class PlacementRules {
 
     /** The other members that maintenance, its failover domain, its bans, stray copies, lacks and room leave it. */
     private Stream<Integer> others(ServiceName service, int node) {
-        return cluster.online().stream().filter(other -> other != node && !cluster.isMaintained(other)
-                && cluster.configuration().allows(service, other) && cluster.exclusion(service, other).isEmpty()
-                && againstRoom(service, other).isEmpty() && cluster.lack(service, other).isEmpty());
+        return cluster.online().stream().filter(other -> other != node && StartRule.isEligible(cluster, service, other)
+                && cluster.exclusion(service, other).isEmpty() && againstRoom(service, other).isEmpty()
+                && cluster.lack(service, other).isEmpty());
     }
 
     /** Why a start on this node should be left to another: a soft rival has come first, and there is a free one. */

@@ -141,11 +141,6 @@ public final class Relations {
         return Stream.concat(of(service).besideInstances.stream(), of(service).afterInstances.stream());
     }
 
-    /** Those of them of which it needs the instance on its own node. */
-    public List<ServiceName> besideInstancesOf(ServiceName service) {
-        return Collections.unmodifiableList(of(service).besideInstances);
-    }
-
     public List<String> required(ServiceName service) {
         return Collections.unmodifiableList(of(service).required);
     }

@@ -224,11 +224,6 @@ public final class ServiceConfiguration {
         return cluster.rm().keepOrders();
     }
 
-    /** Those of these services that it has, each once, in the order of the tree. */
-    public List<ServiceName> inOrder(Stream<ServiceName> some) {
-        return some.filter(this::has).distinct().sorted(Comparator.comparing(positions::get)).toList();
-    }
-
     /** The services that depend on this one, in the order of the tree. */
     public List<ServiceName> dependents(ServiceName service) {
         return Collections.unmodifiableList(dependents.getOrDefault(service, List.of()));

@@ -157,8 +157,7 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
         return copies.stream().filter(seen -> copies.size() == 1 && seen.is(Kind.WHOLE, Kind.PROMOTED))
                 .filter(seen -> holder == 0 || holder == seen.node() || hasVacated(holder))
                 .filter(seen -> seen.isIdentifiedCopy() || couldStartAt(seen)).map(Sighting::node)
-                .filter(node -> cluster.online().contains(node) && cluster.configuration().allows(service, node)
-                        && !cluster.isMaintained(node) && cluster.ban(service, node).isEmpty()
+                .filter(node -> cluster.online().contains(node) && StartRule.isPermitted(cluster, service, node)
                         && new Promotion(cluster, service).againstByScore(node).isEmpty()).findFirst();
     }
 

@@ -38,21 +38,37 @@ public record StartRule(ClusterState cluster, PlacementRules rules, ServiceName 
         return dependency().or(() -> againstNode(node));
     }
 
-    /** The same once its dependencies run. This is all that a migration asks, since it starts nothing. */
+    /** The obstacle on a node, dependencies aside. A migration asks only this, since it starts nothing. */
     public Optional<Obstacle> againstNode(int node) {
         return bar(node).or(() -> rules.againstRoom(service, node).map(why -> new Obstacle(Kind.ROOM, why)));
     }
 
     /** The obstacles that give a node the score "illegal", and that a running service leaves it for. */
     public Optional<Obstacle> bar(int node) {
-        if (cluster.isMaintained(node)) {
-            return Optional.of(new Obstacle(Kind.NODE,
-                    cluster.isEvacuating(node) ? "to be fenced" : Phrase.DRAINED.mark()));
+        if (isEligible(cluster, service, node)) {
+            return byRule(node);
         }
-        if (!cluster.configuration().allows(service, node)) {
-            return Optional.of(new Obstacle(Kind.NODE,
-                    cluster.configuration().scoreWhy(service, node, List.of(node), cluster.record(service))));
-        }
+        return Optional.of(new Obstacle(Kind.NODE, !cluster.isMaintained(node)
+                ? cluster.configuration().scoreWhy(service, node, List.of(node), cluster.record(service))
+                : cluster.isEvacuating(node) ? "to be fenced" : Phrase.DRAINED.mark()));
+    }
+
+    /** Whether a node would be barred even if the failover domain allowed it. */
+    public boolean isBarredBesidesDomain(int node) {
+        return cluster.isMaintained(node) || byRule(node).isPresent();
+    }
+
+    /** Whether no obstacle of the kind {@link Kind#NODE} bars a node. It asks no other rule, so those may ask it. */
+    public static boolean isEligible(ClusterState cluster, ServiceName service, int node) {
+        return !cluster.isMaintained(node) && cluster.configuration().allows(service, node);
+    }
+
+    /** Whether a node is {@linkplain #isEligible eligible}, and the service is not banned from it. */
+    public static boolean isPermitted(ClusterState cluster, ServiceName service, int node) {
+        return isEligible(cluster, service, node) && cluster.ban(service, node).isEmpty();
+    }
+
+    private Optional<Obstacle> byRule(int node) {
         return rules.against(service, node).map(why -> new Obstacle(Kind.RULE, why));
     }
 

@@ -11,7 +11,9 @@ import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
@@ -22,10 +24,6 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
  * returns the step that follows.
  */
 final class Relocating {
-    /** How often a member is asked again whose configuration does not know the service yet, or is just changing. */
-    private static final int ASKED_AGAIN = 4;
-    private static final Duration BEFORE_ASKING_AGAIN = Duration.ofSeconds(3);
-
     private final ServiceContext context;
 
     Relocating(ServiceContext context) {
@@ -33,7 +31,7 @@ final class Relocating {
     }
 
     /**
-     * Moves it, which runs.
+     * Moves the running service.
      *
      * @param preferred node id of the member asked for, 0 for none
      */
@@ -43,9 +41,9 @@ final class Relocating {
     }
 
     /**
-     * Moves it, which is stopped after a failure.
+     * Starts the service elsewhere, once it has been stopped here after a failure.
      *
-     * @param refusals what is said against this member
+     * @param refusals the reasons why this member does not run it
      */
     RequestStep recover(List<String> refusals, Function<Answer, RequestStep> then) {
         if (context.record().is(DISABLED, UNINITIALIZED)) {
@@ -61,7 +59,7 @@ final class Relocating {
         return new MoveRefusal(context.name(), context.cluster()).of(preferred);
     }
 
-    /** Who is not there cannot be preferred. */
+    /** The preferred member, or 0 if it is not online. */
     private int online(int preferred) {
         return context.cluster().isOnline(preferred) ? preferred : 0;
     }
@@ -76,10 +74,10 @@ final class Relocating {
     }
 
     /**
-     * Looks for a place.
+     * Finds a member for the stopped service.
      *
      * @param how     START_REMOTE, or START_RECOVER if it has failed; after a refusal it is always the latter
-     * @param nowhere what is done if nobody takes it
+     * @param nowhere the step if no member takes the service
      */
     private RequestStep place(int preferred, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
@@ -104,8 +102,8 @@ final class Relocating {
             return backHome(context.refusedBy(List.of(preferred), refusals), then);
         }
         var rest = ServiceContext.without(others, preferred);
-        return prefer(preferred, how, ASKED_AGAIN, then, answer -> next(rest, START_RECOVER,
-                context.refused(refusals, preferred, answer), nowhere, then));
+        return new Round(StartRound.Occasion.NAMED_NODE, how, then, (_, refused) -> next(rest, START_RECOVER,
+                context.refused(refusals, refused), nowhere, then)).among(List.of(preferred));
     }
 
     private RequestStep here(ServiceRequest how, Function<Answer, RequestStep> then,
@@ -125,33 +123,13 @@ final class Relocating {
         return context.isCancelled() || context.record().is(DISABLED);
     }
 
-    private RequestStep prefer(int preferred, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
-            Function<Answer, RequestStep> refused) {
-        return new RequestStep.Ask(preferred, how, answer -> switch (answer.result()) {
-            case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, preferred, ""));
-            case INVALID -> then.apply(answer);
-            case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
-                    : new RequestStep.Pause(BEFORE_ASKING_AGAIN,
-                            () -> prefer(preferred, how, timesLeft - 1, then, refused));
-            default -> refused.apply(answer);
-        });
-    }
-
     private RequestStep next(List<Integer> candidates, ServiceRequest how, List<String> refusals,
             Function<String, RequestStep> nowhere, Function<Answer, RequestStep> then) {
-        if (isCancelled()) {
-            return then.apply(context.cancelled());
-        }
-        if (candidates.isEmpty()) {
-            return nowhere.apply(context.reasons().nowhere(refusals));
-        }
-        int target = context.best(candidates).orElse(0);
-        if (target == 0) {
-            return backHome(context.refusedBy(candidates, refusals), then);
-        }
-        return ask(target, how, ASKED_AGAIN, then,
-                answer -> next(ServiceContext.without(candidates, target), START_RECOVER,
-                context.refused(refusals, target, answer), nowhere, then));
+        return new Round(StartRound.Occasion.RELOCATION, how, then, (notAsked, refused) -> {
+            var all = context.refused(refusals, refused);
+            return notAsked.isEmpty() ? nowhere.apply(context.reasons().nowhere(all))
+                    : backHome(context.refusedBy(notAsked, all), then);
+        }).among(candidates);
     }
 
     private RequestStep stayStopped(String why, Function<Answer, RequestStep> then) {
@@ -159,28 +137,11 @@ final class Relocating {
                 () -> context.stopEnded(STOPPED, () -> then.apply(Answer.because(ServiceResult.FAILURE, why))));
     }
 
-    private RequestStep ask(int target, ServiceRequest how, int timesLeft, Function<Answer, RequestStep> then,
-            Function<Answer, RequestStep> refused) {
-        return new RequestStep.Ask(target, how, answer -> switch (answer.result()) {
-            case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, target, ""));
-            case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, context.record().owner(),
-                    "another member started it"));
-            case NO_SERVICE -> timesLeft == 0 ? refused.apply(answer)
-                    : new RequestStep.Pause(BEFORE_ASKING_AGAIN, () -> ask(target, how, timesLeft - 1, then, refused));
-            case FAILURE, DEPENDENCY, DEADLOCK -> refused.apply(answer);
-            case INVALID -> then.apply(answer);
-            case ABORTED -> context.reportFailure(
-                    () -> then.apply(Answer.because(ServiceResult.FAILURE, answer.why())));
-            default -> then.apply(new Answer(ServiceResult.SUCCESS, 0, "node "
-                    + context.cluster().nameOf(target) + " answered " + answer.result().text()));
-        });
-    }
-
     private RequestStep backHome(String why, Function<Answer, RequestStep> then) {
         if (context.cluster().locked()) {
             return giveUp(context.reasons().locked(), then);
         }
-        // It may have been stopped when somebody here asked for it to be moved, and this may be no place for it.
+        // The move may have begun with a stopped service, which may not be allowed on this member.
         if (context.barredHere().isPresent()) {
             return giveUp(context.barredHere().get(), then);
         }
@@ -195,5 +156,62 @@ final class Relocating {
         return new RequestStep.Because(why, () -> new Stopping(context).stop(STOP, stopped -> stopped.isDone()
                 || !Stopping.wasTried(stopped) ? then.apply(failure)
                 : context.markFailed(() -> context.reportFailure(() -> then.apply(failure)))));
+    }
+
+    /** The round among the named member, or among the others. */
+    private final class Round extends StartRound<RequestStep> {
+        private final boolean named;
+        private final ServiceRequest first;
+        private final Function<Answer, RequestStep> then;
+        private final BiFunction<List<Integer>, List<Refusal>, RequestStep> nobody;
+
+        Round(Occasion occasion, ServiceRequest first, Function<Answer, RequestStep> then,
+                BiFunction<List<Integer>, List<Refusal>, RequestStep> nobody) {
+            super(occasion);
+            named = occasion == Occasion.NAMED_NODE;
+            this.first = first;
+            this.then = then;
+            this.nobody = nobody;
+        }
+
+        @Override
+        protected Optional<RequestStep> cancellation(List<Refusal> refusals) {
+            return isCancelled() ? Optional.of(then.apply(context.cancelled())) : Optional.empty();
+        }
+
+        @Override
+        protected Optional<Integer> choose(List<Integer> candidates) {
+            return named ? Optional.of(candidates.getFirst()) : context.best(candidates);
+        }
+
+        @Override
+        protected RequestStep ask(int node, List<Refusal> refusals, Function<Answer, RequestStep> answered) {
+            return new RequestStep.Ask(node, refusals.isEmpty() ? first : START_RECOVER, answered);
+        }
+
+        @Override
+        protected RequestStep pause(Duration length, Supplier<RequestStep> next) {
+            return new RequestStep.Pause(length, next);
+        }
+
+        @Override
+        protected RequestStep ended(int node, Answer answer) {
+            return switch (answer.result()) {
+                case SUCCESS -> then.apply(new Answer(ServiceResult.SUCCESS, node, ""));
+                case RUNNING -> then.apply(new Answer(ServiceResult.SUCCESS, context.record().owner(),
+                        "another member started it"));
+                case INVALID -> then.apply(answer);
+                case ABORTED -> context.reportFailure(
+                        () -> then.apply(Answer.because(ServiceResult.FAILURE, answer.why())));
+                // The member has not refused, so the service may run there. It counts as moved, to an unknown owner.
+                default -> then.apply(new Answer(ServiceResult.SUCCESS, 0, "node "
+                        + context.cluster().nameOf(node) + " answered " + answer.result().text()));
+            };
+        }
+
+        @Override
+        protected RequestStep nobodyLeft(List<Integer> notAsked, List<Refusal> refusals) {
+            return nobody.apply(notAsked, refusals);
+        }
     }
 }

@@ -114,10 +114,7 @@ public sealed interface RequestStep {
     /** The VM is not here, and whoever could have sent it does so no more: it is not expected any more. */
     record NotArrived(Supplier<RequestStep> then) implements RequestStep {}
 
-    /**
-     * Another member is to be asked. If it is not there any more the answer is {@link ServiceResult#NO_NODE}; to a
-     * start {@link ServiceResult#FAILURE}, since others may be asked then.
-     */
+    /** Another member is to be asked. If it has left, the answer is {@link ServiceResult#NO_NODE}. */
     record Ask(int target, ServiceRequest request, Function<Answer, RequestStep> then) implements RequestStep {
         /** Whether it is ordered to start the service. */
         public boolean isStart() {

@@ -56,11 +56,20 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
         return nodes.stream().filter(n -> n != node).toList();
     }
 
-    /** What was said against members so far, and what one more of them says. */
+    /** The earlier reasons against members, followed by the refusal of one more. */
     List<String> refused(List<String> refusals, int node, Answer answer) {
         var more = new ArrayList<>(refusals);
         more.add(cluster.nameOf(node) + ": " + (answer.why().isEmpty() ? answer.result().text() : answer.why()));
         return more;
+    }
+
+    /** The earlier reasons against members, followed by the refusals of a round. */
+    List<String> refused(List<String> earlier, List<StartRound.Refusal> refusals) {
+        var all = earlier;
+        for (var refusal : refusals) {
+            all = refused(all, refusal.node(), refusal.answer());
+        }
+        return all;
     }
 
     /** All that is said against members: by themselves, and by the rules against those that were not asked. */

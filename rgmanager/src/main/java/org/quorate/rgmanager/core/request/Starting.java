@@ -27,7 +27,7 @@ import org.quorate.rgmanager.core.walk.Operation;
 
 /** The steps that start a service: here, or where it works if it does not work here. */
 final class Starting {
-    /** What another member has just said it does not expect any more may not have come to the locks yet. */
+    /** A member that no longer expects a VM may still hold its migration lock for a moment. */
     private static final Duration BEFORE_TRYING_AGAIN = Duration.ofSeconds(1);
     private static final int TIMES = 3;
 
@@ -46,7 +46,7 @@ final class Starting {
         return start(asked, asked == ENABLE);
     }
 
-    /** The same; a member that was {@code chosen} need not have the best score, as the best may have no room. */
+    /** Starts it here or elsewhere. A {@code chosen} member needs no best score, since the best may have no room. */
     RequestStep start(ServiceRequest asked, boolean chosen) {
         if (context.policy().migratable()) {
             return InstanceLookup.of(context).look(found -> found, () -> startIfFit(asked, chosen));
@@ -55,7 +55,7 @@ final class Starting {
     }
 
     private RequestStep startIfFit(ServiceRequest asked, boolean chosen) {
-        // RHCS restarts it on a barred member too. Who restarts what is stopped need not know where it may run.
+        // RHCS restarts a service on a barred member too, and the user need not know where it may run.
         boolean mayMove = asked == RESTART || asked == START_RECOVER;
         var unfit = mayMove ? Optional.<String>empty()
                 : context.barredHere().or(() -> chosen ? Optional.empty() : notTheBest());
@@ -121,7 +121,7 @@ final class Starting {
                 () -> new RequestStep.Probe(() -> writeUnlessElsewhere(asked, TIMES, then)), then));
     }
 
-    /** A VM may have come to another member since nobody had it: who sent it has ended, but not before. */
+    /** A VM may have arrived on another member since the last look, sent by a manager that has ended since. */
     private RequestStep writeUnlessElsewhere(ServiceRequest asked, int times, Function<Answer, RequestStep> then) {
         return context.policy().migratable() ? InstanceLookup.underItsLock(context).look(
                 found -> then.apply(new Answer(ServiceResult.RUNNING, found.owner(), found.why())),
@@ -130,7 +130,7 @@ final class Starting {
                         : then.apply(refused))) : write(asked, then);
     }
 
-    /** Who cannot be asked may have been sent the VM, and nobody who could tell need be left. */
+    /** A member that cannot be asked may have received the VM, even if no other member knows of that. */
     private RequestStep writeIfAlone(ServiceRequest asked, Function<Answer, RequestStep> then,
             Function<Answer, RequestStep> otherwise) {
         return context.policy().migratable() ? new RequestStep.Alone(() -> write(asked, then), otherwise)
@@ -216,26 +216,48 @@ final class Starting {
     RequestStep followDomain() {
         boolean recovering = context.record().is(RECOVERING);
         // A failed start leaves it recovering, for the next member. After the last one, nobody else would end that.
-        return RequestSteps.whenAnswered(followDomain(context.cluster().online(), List.of()), answer ->
+        return RequestSteps.whenAnswered(new DomainRound().among(context.cluster().online()), answer ->
                 recovering || answer.isDone() || !context.record().is(RECOVERING) ? answer
                         : new RequestStep.Because(answer.why(), () -> context.giveUpRecovery(() -> answer)));
     }
 
-    private RequestStep followDomain(List<Integer> candidates, List<String> refusals) {
-        if (!refusals.isEmpty() && context.isCancelled()) {
-            return context.cancelled();
+    /** The round among all members, this one included. */
+    private final class DomainRound extends StartRound<RequestStep> {
+        DomainRound() {
+            super(Occasion.DOMAIN);
         }
-        int target = context.best(candidates).orElse(0);
-        if (target == 0) {
-            return Answer.because(ServiceResult.FAILURE, context.refusedBy(candidates, refusals));
+
+        @Override
+        protected Optional<RequestStep> cancellation(List<Refusal> refusals) {
+            return !refusals.isEmpty() && context.isCancelled() ? Optional.of(context.cancelled()) : Optional.empty();
         }
-        Function<Answer, RequestStep> then = answer -> switch (answer.result()) {
-            case FAILURE, EXCLUSIVE -> followDomain(ServiceContext.without(candidates, target),
-                    context.refused(refusals, target, answer));
-            case ABORTED -> context.reportFailure(() -> Answer.because(ServiceResult.FAILURE, answer.why()));
-            default -> answer;
-        };
-        return target == context.self() ? RequestSteps.whenAnswered(startFor(START_RECOVER), then)
-                : new RequestStep.Ask(target, START_RECOVER, then);
+
+        @Override
+        protected Optional<Integer> choose(List<Integer> candidates) {
+            return context.best(candidates);
+        }
+
+        @Override
+        protected RequestStep ask(int node, List<Refusal> refusals, Function<Answer, RequestStep> then) {
+            return node == context.self() ? RequestSteps.whenAnswered(startFor(START_RECOVER), then)
+                    : new RequestStep.Ask(node, START_RECOVER, then);
+        }
+
+        @Override
+        protected RequestStep pause(Duration length, Supplier<RequestStep> then) {
+            return new RequestStep.Pause(length, then);
+        }
+
+        @Override
+        protected RequestStep ended(int node, Answer answer) {
+            return answer.result() != ServiceResult.ABORTED ? answer
+                    : context.reportFailure(() -> Answer.because(ServiceResult.FAILURE, answer.why()));
+        }
+
+        @Override
+        protected RequestStep nobodyLeft(List<Integer> notAsked, List<Refusal> refusals) {
+            return Answer.because(ServiceResult.FAILURE,
+                    context.refusedBy(notAsked, context.refused(List.of(), refusals)));
+        }
     }
 }

@@ -1,13 +1,7 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.START;
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
 import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS_ELSEWHERE;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
 
 import java.util.ArrayDeque;
@@ -16,10 +10,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 
-/** The jobs of one service in the order they came, and what may not wait behind what. */
+/** The jobs of one service in the order of their arrival. {@link JobAdmission} decides which may join them. */
 final class JobQueue {
     /** Jobs not begun yet, in arrival order. */
     private final Deque<Job> waiting = new ArrayDeque<>();
@@ -37,35 +30,12 @@ final class JobQueue {
         return current.isEmpty() && waiting.isEmpty();
     }
 
-    /** Why a job is not taken; empty if it is. */
-    Optional<ServiceResult> refusal(Job job) {
-        if (closed) {
-            return Optional.of(ServiceResult.TRY_AGAIN);
-        }
-        if (job.request() == STATUS && (isCurrent(STATUS) || waiting.stream().anyMatch(j -> j.request() == STATUS))) {
-            return Optional.of(ServiceResult.TRY_AGAIN);
-        }
-        // It must not wait: whoever asks may be doing what this member waits for. It may ask again.
-        if ((job.request() == STATUS_ELSEWHERE || job.request() == ARRIVED) && !isEmpty()) {
-            return Optional.of(ServiceResult.TRY_AGAIN);
-        }
-        if (isCurrent(RELOCATE)) {
-            return switch (job.request()) {
-                case RELOCATE, START, START_REMOTE, START_RECOVER, ENABLE -> Optional.of(ServiceResult.DEADLOCK);
-                case INIT, STOP_EXITING -> Optional.empty();
-                // This manager's own jobs have nobody to answer to, and an administrator's stop ends the relocation.
-                default -> job.isOwn() || job.endsWaiting() ? Optional.empty() : Optional.of(ServiceResult.TRY_AGAIN);
-            };
-        }
-        boolean remoteStart = job.request() == START_REMOTE || job.request() == START_RECOVER;
-        return remoteStart && isCurrent(START) ? Optional.of(ServiceResult.DEADLOCK) : Optional.empty();
+    /** Whether the manager is ending, so that no further job is taken. */
+    boolean isClosed() {
+        return closed;
     }
 
-    private boolean isCurrent(ServiceRequest request) {
-        return current.filter(j -> j.request() == request).isPresent();
-    }
-
-    /** Takes a job; gives those that need not be carried out any more. */
+    /** Takes a job, and returns the waiting jobs that it makes obsolete. */
     List<Job> add(Job job) {
         List<Job> obsolete = job.request() == INIT || job.request() == STOP_EXITING ? drain() : List.of();
         waiting.add(job);
@@ -89,7 +59,7 @@ final class JobQueue {
         return current;
     }
 
-    /** Lets go of all who wait for such a start; what is under way goes on. Gives their jobs, to be answered. */
+    /** Returns the jobs of these starts, to be answered now. A start that is under way goes on without its client. */
     List<Job> detach(Predicate<Job> starts) {
         var asked = new ArrayList<Job>();
         current.filter(starts).ifPresent(job -> {

@@ -370,21 +370,9 @@ final class StepRunner {
         var purpose = enabling ? RequestPurpose.ENABLING : RequestPurpose.PLAIN;
         peerCalls.ask(ask.target(), request, service, 0, purpose, cause, answer -> {
             if (waiting instanceof WaitCondition.Reply(long awaited, _) && awaited == number) {
-                go(ask.then().apply(ask.isStart() ? sure(answer) : answer));
+                go(ask.then().apply(answer));
             }
         });
-    }
-
-    /**
-     * Turns each answer that proves that a remote start has not begun, or that its member is gone, into a plain
-     * failure, so that the next member is asked. RHCS takes these answers for uncertain, and leaves the service down.
-     */
-    static Answer sure(Answer answer) {
-        return switch (answer.result()) {
-            case NO_NODE, NO_QUORUM, EXCLUSIVE, TRY_AGAIN -> new Answer(ServiceResult.FAILURE, 0,
-                    answer.why().isEmpty() ? answer.result().text() : answer.why());
-            default -> answer;
-        };
     }
 
     /** A write of this member was heard by all. */

@@ -1,6 +1,5 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
 import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
 import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
 import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
@@ -43,7 +42,7 @@ public final class Worker {
     private final Upkeep upkeep;
     private final MissedUpdate missed;
 
-    /** Who hears of what a worker ends. */
+    /** The listener for the ends of jobs and of emergency stops. */
     public interface Endings {
         /** A job is over. */
         void ended(ServiceName service, Job job, Answer answer);
@@ -117,7 +116,7 @@ public final class Worker {
         tree.unpin();
     }
 
-    /** What is known of the service by whatever configuration it is operated by; none if none knew it. */
+    /** The configuration by which the service is operated; empty if none has defined it. */
     public Optional<ServiceConfiguration> configuration() {
         return tree.configuration();
     }
@@ -199,40 +198,14 @@ public final class Worker {
         }
     }
 
-    private Optional<ServiceResult> refusal(Job job) {
-        boolean fromPeer = job.origin() instanceof Job.Origin.Peer;
-        if (fromPeer && couldCloseCycle(job)) {
-            return Optional.of(ServiceResult.DEADLOCK);
-        }
-        if (!context.reconfiguring(service) || !fromPeer) {
-            return queue.refusal(job);
-        }
-        // It must not wait for us: what we wait for may wait for it. It asks again, as if we did not know the service.
-        return switch (job.request()) {
-            case START_REMOTE, START_RECOVER -> Optional.of(ServiceResult.NO_SERVICE);
-            case STATUS_ELSEWHERE, ARRIVED -> Optional.of(ServiceResult.TRY_AGAIN);
-            default -> queue.refusal(job);
-        };
-    }
-
-    /**
-     * Whether a peer asks for a start while this worker waits for another's. The last request of a cycle always finds
-     * its receiver waiting, so refusing these keeps workers from waiting for each other.
-     */
-    private boolean couldCloseCycle(Job job) {
-        return runner.waiting() instanceof WaitCondition.Reply(_, boolean starts) && starts && switch (job.request()) {
-            case START_REMOTE, START_RECOVER, ENABLE -> true;
-            default -> false;
-        };
-    }
-
     /** Accepts a job, or refuses it at once. */
     public void accept(Job job) {
         if (job.request() == EXPECT && job.origin() instanceof Job.Origin.Peer) {
             expect(job);
             return;
         }
-        var refused = refusal(job);
+        boolean awaitsStart = runner.waiting() instanceof WaitCondition.Reply(_, boolean starts) && starts;
+        var refused = new JobAdmission(queue, awaitsStart, context.reconfiguring(service)).refusal(job);
         if (refused.isPresent()) {
             endings.ended(service, job, new Answer(refused.get(), 0, inTheWay()));
             return;
@@ -249,7 +222,7 @@ public final class Worker {
         }
     }
 
-    /** Its owner wants to send it here, and waits for the answer with everything else. */
+    /** The owner wants to migrate the VM here. It waits for the answer, so the request bypasses the queue. */
     private void expect(Job job) {
         if (context.ending() || inEmergency()) {
             endings.ended(service, job, new Answer(ServiceResult.TRY_AGAIN, 0, inTheWay()));
