@@ -8,8 +8,8 @@ import org.quorate.api.ccs.Change;
 import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.core.Candidate;
-import org.quorate.ccsd.core.StartRule;
-import org.quorate.ccsd.core.StartRule.Heard;
+import org.quorate.ccsd.core.StartupRule;
+import org.quorate.ccsd.core.StartupRule.Heard;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
@@ -110,12 +110,12 @@ record StartupChoice(Document active, Basis basis, Change change, List<String> b
 
         /** What must be followed by a node that is in no cluster. */
         Optional<Held> toFollow() {
-            return StartRule.toFollow(mine.candidate(), basis, heard).map(chosen -> held.get(heard.indexOf(chosen)));
+            return StartupRule.toFollow(mine.candidate(), basis, heard).map(chosen -> held.get(heard.indexOf(chosen)));
         }
 
         /** Nodes whose own has to give way. */
         List<String> behind() {
-            return StartRule.behind(mine.candidate(), basis, heard).stream().map(NodeName::name).toList();
+            return StartupRule.behind(mine.candidate(), basis, heard).stream().map(NodeName::name).toList();
         }
     }
 

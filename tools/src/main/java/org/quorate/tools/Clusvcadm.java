@@ -31,7 +31,7 @@ import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
 import org.quorate.tools.service.OrderOptions;
 import org.quorate.tools.service.OrderWarnings;
-import org.quorate.tools.service.RollingRestart;
+import org.quorate.tools.service.RestartInTurn;
 import org.quorate.tools.service.ServiceCall;
 import org.quorate.tools.service.SettleWait;
 import org.quorate.whatif.Plan;
@@ -297,12 +297,12 @@ public final class Clusvcadm {
     private int roll(ServiceName name, List<CmanReply.Node> nodes) {
         var options = new StatusReader.Options("clusvcadm", ANSWER, Optional.empty());
         try (var reader = new StatusReader(paths, options)) {
-            return new RollingRestart("clusvcadm", name.text(),
+            return new RestartInTurn("clusvcadm", name.text(),
                     () -> reader.read(System.currentTimeMillis(), text -> text),
                     step -> ask(step.action() == Plan.Action.RELOCATE ? ServiceRequest.RELOCATE
                             : ServiceRequest.RESTART, name,
                             nodes.stream().filter(one -> one.name().equals(step.node())).findFirst(), nodes),
-                    err, RollingRestart.PATIENCE, false).run();
+                    err, RestartInTurn.PATIENCE, false).run();
         } catch (IOException gone) {
             err.println("clusvcadm: " + gone.getMessage());
             return 1;

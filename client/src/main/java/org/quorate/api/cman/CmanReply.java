@@ -109,7 +109,7 @@ public sealed interface CmanReply {
                     subsystems, ports, nodeName, nodeId, multicast, addresses, present, "");
         }
 
-        /** The same status of a node that waits for something else. */
+        /** This status with another reason why the node waits. */
         public Status waitingFor(String what) {
             return new Status(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes,
                     nodeVotes, flags, subsystems, ports, nodeName, nodeId, multicast, addresses, present, what,
@@ -181,7 +181,7 @@ public sealed interface CmanReply {
             return one.text().equals(state);
         }
 
-        /** The same node with these links. */
+        /** This node with these links. */
         public Node withLinks(List<Link> two) {
             return new Node(id, name, state, incarnation, votes, expected, joinedAtMillis, addresses, lastFencedMillis,
                     lastFencedHow, victim, two);

@@ -43,7 +43,7 @@ public record Observation(ServiceModel.Origin origin, Optional<CmanReply.Status>
                         ProblemKind.NOT_UNFENCED);
     }
 
-    /** The same with these results of the probes. */
+    /** This observation with these results of the probes. */
     Observation with(List<HealthProblem> found) {
         return new Observation(new ServiceModel.Origin(origin.config(), origin.snapshot(), origin.draft(),
                 lacking(found)), status, records, found);

@@ -17,8 +17,8 @@ import org.quorate.ccsd.core.CcsdEffect;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.core.Distribution;
 import org.quorate.ccsd.core.GroupMessage;
-import org.quorate.ccsd.core.StartRule;
-import org.quorate.ccsd.core.StartRule.Heard;
+import org.quorate.ccsd.core.StartupRule;
+import org.quorate.ccsd.core.StartupRule.Heard;
 import org.quorate.simulation.configuration.ConfigurationFiles.Found;
 import org.quorate.simulation.daemon.CmanLink;
 import org.quorate.simulation.world.SimulatedProcess;
@@ -98,7 +98,7 @@ final class Ccsd {
     /** Looks for a newer cluster.conf for a cmand that is not admitted. */
     void search() {
         askOthers(heard -> core.filter(_ -> !epoch().quorate())
-                .flatMap(ready -> StartRule.toFollow(written, ready.basis(), heard))
+                .flatMap(ready -> StartupRule.toFollow(written, ready.basis(), heard))
                 .ifPresent(newer -> on(new CcsdEvent.Offered(take(newer.candidate()), newer.node(), newer.candidate(),
                         newer.basis(), true))));
     }
@@ -122,7 +122,7 @@ final class Ccsd {
         try {
             files.keepInterrupted();
             interrupted = files.interrupted();
-            var follow = StartRule.toFollow(active, basis, heard);
+            var follow = StartupRule.toFollow(active, basis, heard);
             if (follow.isPresent()) {
                 active = follow.get().candidate();
                 basis = follow.get().basis();
@@ -138,7 +138,7 @@ final class Ccsd {
         }
         core = Optional.of(new Distribution(node.machine().id(), active, basis, interrupted));
         takeForce(active);
-        for (var older : StartRule.behind(local.candidate(), local.basis(), heard)) {
+        for (var older : StartupRule.behind(local.candidate(), local.basis(), heard)) {
             node.cluster().nodes().stream().filter(one -> one.machine().name().equals(older)).forEach(other ->
                     links.tell(other, there -> there.offered(node, local)));
         }

@@ -156,7 +156,7 @@ public final class ManagerMembers {
         return managers;
     }
 
-    /** Those of them that services may be put on. */
+    /** The members that may get services: those whose managers take part and are not ending. */
     public List<Integer> online() {
         return managers().keySet().stream().filter(m -> !exiting.contains(m)).toList();
     }

@@ -153,7 +153,7 @@ public final class ServiceConfiguration {
         return new ServiceConfiguration(cluster, types, Optional.of(edition));
     }
 
-    /** What tells it from another one of the same version. */
+    /** The number that distinguishes configurations of the same version. */
     public int edition() {
         return edition;
     }
@@ -173,7 +173,7 @@ public final class ServiceConfiguration {
         return domains;
     }
 
-    /** What was odd about it, a line each. */
+    /** The warnings from reading the configuration, a line each. */
     public List<String> problems() {
         var lines = new ArrayList<>(domains.problems());
         resources.messages().stream().filter(Diagnostic::odd).forEach(m -> lines.add(m.text()));
@@ -255,17 +255,17 @@ public final class ServiceConfiguration {
         return Optional.ofNullable(roots.get(service));
     }
 
-    /** What a service is made of on the machine that runs it; nothing if there is no such service. */
+    /** The parts that a service occupies on the machine that runs it; empty if there is no such service. */
     public SortedSet<Part> parts(ServiceName service) {
         return parts.getOrDefault(service, Collections.emptySortedSet());
     }
 
-    /** What a node of a tree is, without what is below it. */
+    /** The parts of one node of a resource tree, without those of its children. */
     public SortedSet<Part> partsOf(String node) {
         return partsOfNodes.getOrDefault(node, Collections.emptySortedSet());
     }
 
-    /** What of a service may run on this node. */
+    /** The parts of a service that may be active on this node. */
     public SortedSet<Part> partsInUse(ServiceName service) {
         var used = new TreeSet<Part>();
         root(service).ifPresent(root -> addPartsInUse(root, used));
@@ -289,7 +289,7 @@ public final class ServiceConfiguration {
         return exclusiveParts.contains(part);
     }
 
-    /** What is said of a service as a whole. */
+    /** The settings of a service as a whole, such as its recovery policy. */
     public ServicePolicy policy(ServiceName service) {
         return policies.getOrDefault(service, ServicePolicy.PLAIN);
     }
@@ -350,7 +350,7 @@ public final class ServiceConfiguration {
         return cluster.rm().centralProcessing();
     }
 
-    /** Who is told of events. */
+    /** The recipients of notifications. */
     public List<Recipient> recipients() {
         return recipients.all();
     }
@@ -360,12 +360,12 @@ public final class ServiceConfiguration {
         return cluster.name();
     }
 
-    /** What is run by which event where that is so. */
+    /** The event scripts of central processing, and the events that trigger them. */
     public EventTriggers triggers() {
         return triggers;
     }
 
-    /** What the root of a service's tree says, and nothing inherited. */
+    /** An attribute of a service's root element; inherited values do not count. */
     public Optional<String> property(ServiceName service, String name) {
         return root(service).flatMap(r -> r.resource().property(name));
     }

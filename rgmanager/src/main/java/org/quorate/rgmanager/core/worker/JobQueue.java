@@ -108,7 +108,7 @@ final class JobQueue {
         return all;
     }
 
-    /** What is being done, then what waits. */
+    /** The current job, followed by the waiting ones. */
     @Override
     public String toString() {
         var words = new ArrayList<String>();

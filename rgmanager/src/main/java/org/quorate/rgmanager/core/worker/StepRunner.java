@@ -84,7 +84,7 @@ final class StepRunner {
         decisions = new Decisions(context);
     }
 
-    /** What has to happen before it goes on. */
+    /** The condition that the current step waits for. */
     WaitCondition waiting() {
         return waiting;
     }
@@ -333,7 +333,7 @@ final class StepRunner {
         return alone.otherwise().apply(new Answer(ServiceResult.TRY_AGAIN, 0, why));
     }
 
-    /** It is known whether another node holds the second lock. */
+    /** Goes on after the answer whether another node holds the migration lock. */
     void arrivalAnswered(long number, boolean granted) {
         if (!(waiting instanceof WaitCondition.Alone(long awaited, var alone)) || awaited != number) {
             return;

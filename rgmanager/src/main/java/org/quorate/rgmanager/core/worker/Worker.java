@@ -101,12 +101,12 @@ public final class Worker {
         return permission.mayRunHere();
     }
 
-    /** What runs of the service is operated as now until it has been stopped, whatever configuration takes effect. */
+    /** Keeps the present configuration for the running resources until they stop, despite any update. */
     public void keepConfiguration() {
         tree.keep();
     }
 
-    /** What runs of the service was started by this configuration, and is operated by it until it has been stopped. */
+    /** Keeps the configuration that started the running resources, and operates them by it until they stop. */
     public void keepConfiguration(ServiceConfiguration by) {
         tree.keep(by);
     }
@@ -132,7 +132,7 @@ public final class Worker {
         return tree.kept();
     }
 
-    /** What it does, what waits, and whether the service's lock is held. */
+    /** The current and the waiting jobs, and whether the service's lock is held. */
     public String description() {
         return service + ": " + queue + (lock.isHeld() ? ", holds the lock" : "")
                 + (arrival().isHeld() ? ", may have migrated here" : "");

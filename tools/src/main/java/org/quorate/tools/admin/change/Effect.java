@@ -19,7 +19,7 @@ import org.quorate.whatif.Supervision;
 import org.quorate.whatif.SwitchoverLoss;
 
 /**
- * What a change is predicted to do.
+ * The predicted effect of a change.
  *
  * @param notes    lines about cluster.conf, the nodes and quorum
  * @param services those that it touches
@@ -45,17 +45,17 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         risks = List.copyOf(risks);
     }
 
-    /** That of a change which concerns no other services. */
+    /** The effect of a change that concerns no other services. */
     public Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
         this(notes, services, risks, fails, Touched.NOTHING);
     }
 
-    /** That of a change which would be carried out. */
+    /** The effect of a change that would be carried out. */
     public Effect(List<String> notes, List<Service> services, List<String> risks) {
         this(notes, services, risks, false);
     }
 
-    /** That of an update or of orders. */
+    /** The effect of an update or of orders. */
     public static Effect of(Preview preview, ClusterConfig config) {
         if (!preview.unknown().isEmpty()) {
             return new Names(config.root()).services().isEmpty() ? NONE : unknown(preview.unknown());
@@ -93,7 +93,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 : change.lines(id -> config.node(id).map(NodeConfig::name).orElse("node " + id));
     }
 
-    /** That of a loss of nodes. */
+    /** The effect of a loss of nodes. */
     public static Effect of(Prediction prediction) {
         var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
                 prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
@@ -104,29 +104,29 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         return effect.and(of(prediction.votes()));
     }
 
-    /** That on quorum, by the count after a change. */
+    /** The effect on quorum, by the count after a change. */
     public static Effect of(Prediction.Votes votes) {
         String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
                 + " votes present and " + votes.needed() + " needed";
         return votes.quorate() ? NONE.noting("Afterwards " + quorum + ".") : NONE.risking(quorum);
     }
 
-    /** That of a change which could not be rehearsed. It might strand a service. */
+    /** The effect of a change that could not be rehearsed. It might strand a service. */
     public static Effect unknown(String why) {
         return NONE.risking("the effect on the services is unknown, because " + why).touching(Touched.ALL);
     }
 
-    /** The same with one more note. */
+    /** This effect with one more note. */
     public Effect noting(String line) {
         return and(new Effect(List.of(line), List.of(), List.of()));
     }
 
-    /** The same with one more risk. */
+    /** This effect with one more risk. */
     public Effect risking(String line) {
         return and(new Effect(List.of(), List.of(), List.of(line)));
     }
 
-    /** The same if the change concerns these too. */
+    /** This effect, with further services for the command to wait for. */
     public Effect touching(Touched more) {
         return new Effect(notes, services, risks, fails, others.and(more));
     }
@@ -136,7 +136,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         return others.and(Touched.ofServices(services.stream().map(one -> ServiceName.parse(one.name())).toList()));
     }
 
-    /** This, and then the other. */
+    /** This effect, followed by that of the next change. */
     public Effect and(Effect other) {
         return new Effect(Stream.concat(notes.stream(), other.notes.stream()).toList(),
                 Stream.concat(services.stream(), other.services.stream()).toList(),
@@ -144,7 +144,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 others.and(other.others));
     }
 
-    /** The same for a user who has asked that these services stop. */
+    /** This effect for a user who has asked that these services stop. */
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
                 one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, fails, others);

@@ -53,7 +53,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         }
     }
 
-    /** The same without the prediction of each member's failure, which takes most of the time. */
+    /** The report without the prediction of each member's failure, which takes most of the time. */
     public static HealthReport ofPresent(Paths paths, Duration limit, long nowMs) {
         try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             var status = reader.read(nowMs, text -> text);
@@ -63,7 +63,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         }
     }
 
-    /** The same after a test of the fence devices that these members have not made, each with its reason. */
+    /** This report after a test of the fence devices that these members have not made, each with its reason. */
     HealthReport without(Map<String, String> untested) {
         return new HealthReport(status, health.untested(untested), nowMs);
     }

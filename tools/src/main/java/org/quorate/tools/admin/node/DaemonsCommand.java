@@ -199,7 +199,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             } catch (RefusedException tooOld) {
                 return Optional.of("rgmanager on this node is of an older release");
             } catch (IOException gone) {
-                // One without services may exit before its answer has left.
+                // An rgmanager without services may exit before its answer has left.
                 return Optional.of("rgmanager does not answer on this node").filter(_ -> !includeSelf);
             }
         }

@@ -21,7 +21,7 @@ import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.Orders;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
-import org.quorate.tools.service.RollingRestart;
+import org.quorate.tools.service.RestartInTurn;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.internal.OrderFacts;
 
@@ -84,7 +84,7 @@ public final class ServiceOrders {
         return confirming(active, name, List.of(name.text()));
     }
 
-    /** That word for these units of a service. */
+    /** The administrator's confirmation that these units of a service do not run. */
     static PlannedChange confirming(ActiveConfig active, ServiceName name, List<String> units) {
         var change = active.planned(units.stream().map(one -> new Plan.Step(Plan.Action.CONFIRM_STOPPED, one, ""))
                 .toList());
@@ -186,7 +186,7 @@ public final class ServiceOrders {
             return isIn(ServiceState.DISABLED) ? start(Optional.empty())
                     : active.planned(List.of(step(Plan.Action.RESTART, Optional.empty())));
         }
-        return restartInTurn(!RollingRestart.waitingForRestart(name.text(), status).isEmpty(), false);
+        return restartInTurn(!RestartInTurn.waitingForRestart(name.text(), status).isEmpty(), false);
     }
 
     /** Restarts the instances in turn, and the primary without a switchover. */
@@ -199,7 +199,7 @@ public final class ServiceOrders {
 
     /** Restarts the instances in turn. */
     public PlannedChange restartInTurn(boolean forSettings, boolean inPlace) throws IOException {
-        var steps = RollingRestart.steps(name.text(), status, inPlace);
+        var steps = RestartInTurn.steps(name.text(), status, inPlace);
         if (steps.isEmpty()) {
             throw new IOException(name + " has no running instance; 'quorate service why "
                     + Names.shortName(name.text()) + "' says why");
@@ -220,7 +220,7 @@ public final class ServiceOrders {
     }
 
     private void roll(boolean inPlace, PrintWriter progress) throws IOException {
-        int exitStatus = new RollingRestart(ActiveConfig.PROGRAM, name.text(), active::status, step -> {
+        int exitStatus = new RestartInTurn(ActiveConfig.PROGRAM, name.text(), active::status, step -> {
             progress.println("Step: " + inWords(step));
             try {
                 orders.take(step, progress);
@@ -229,7 +229,7 @@ public final class ServiceOrders {
                 progress.println(failed.getMessage());
                 return 1;
             }
-        }, System.err, RollingRestart.PATIENCE, inPlace).run();
+        }, System.err, RestartInTurn.PATIENCE, inPlace).run();
         if (exitStatus != 0) {
             throw new IOException("not all instances of " + name + " were restarted");
         }

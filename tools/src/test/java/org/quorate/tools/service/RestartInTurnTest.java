@@ -18,7 +18,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.whatif.Plan;
 
-class RollingRestartTest {
+class RestartInTurnTest {
     private static final String SERVICE = "service:db";
 
     private final List<String> asked = new ArrayList<>();
@@ -39,7 +39,7 @@ class RollingRestartTest {
         """)
     void restartsOneAtATime(String states, String trouble, String requests, int exit, String because)
             throws IOException {
-        var restart = new RollingRestart("clusvcadm", SERVICE, () -> status(states, trouble), step -> {
+        var restart = new RestartInTurn("clusvcadm", SERVICE, () -> status(states, trouble), step -> {
             asked.add(inShort(step));
             return trouble.equals("refused") ? 5 : 0;
         }, new PrintStream(err, true, UTF_8), Duration.ZERO, trouble.equals("in place"));
@@ -53,7 +53,7 @@ class RollingRestartTest {
     @CsvSource({"primary replica replica, R2 R3 r R1", "replica primary stopped, R1 r R2",
         "primary stopped stopped, R1", "started started started, R1 R2 R3", "stopped stopped stopped, ''"})
     void theStepsForThePredictorHaveTheSwitchover(String states, String steps) {
-        assertThat(RollingRestart.steps(SERVICE, status(states, "-"), false).stream().map(RollingRestartTest::inShort)
+        assertThat(RestartInTurn.steps(SERVICE, status(states, "-"), false).stream().map(RestartInTurnTest::inShort)
                 .collect(Collectors.joining(" "))).isEqualTo(steps);
     }
 

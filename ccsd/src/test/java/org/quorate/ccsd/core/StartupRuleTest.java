@@ -6,10 +6,10 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeName;
-import org.quorate.ccsd.core.StartRule.Heard;
+import org.quorate.ccsd.core.StartupRule.Heard;
 
 /** Which of several configurations a starting ccsd follows. */
-class StartRuleTest {
+class StartupRuleTest {
     /** Such as {@code 5@9}: version 5, agreed on in epoch 9; {@code 5~9}: written on top of what was; {@code 5}. */
     private record Has(int version, Basis basis) {
         static Has parse(String text) {
@@ -53,11 +53,11 @@ class StartRuleTest {
         """)
     void theLaterAgreementCounts(String mine, String others, int inForce, String because) {
         var local = Has.parse(mine);
-        var heard = Arrays.stream(others.split(" ")).map(StartRuleTest::heard).toList();
-        var followed = StartRule.toFollow(local.candidate(), local.basis(), heard);
+        var heard = Arrays.stream(others.split(" ")).map(StartupRuleTest::heard).toList();
+        var followed = StartupRule.toFollow(local.candidate(), local.basis(), heard);
         assertThat(followed.map(one -> one.candidate().version()).orElse(local.version())).as(because)
                 .isEqualTo(inForce);
-        assertThat(followed.isPresent() && !StartRule.behind(local.candidate(), local.basis(), heard).isEmpty()
+        assertThat(followed.isPresent() && !StartupRule.behind(local.candidate(), local.basis(), heard).isEmpty()
                 && heard.size() == 1).as("who follows does not lead").isFalse();
     }
 }

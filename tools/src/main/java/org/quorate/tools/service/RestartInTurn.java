@@ -22,7 +22,7 @@ import org.quorate.wire.internal.ServiceFacts;
  * @param patience how long an instance may take for that
  * @param inPlace  whether the primary restarts where it is, although a replica could take over
  */
-public record RollingRestart(String program, String service, Status status, Requests requests, PrintStream err,
+public record RestartInTurn(String program, String service, Status status, Requests requests, PrintStream err,
         Duration patience, boolean inPlace) {
     /** For the command. */
     public static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -122,7 +122,7 @@ public record RollingRestart(String program, String service, Status status, Requ
             LockSupport.parkNanos(LOOK.toNanos());
         }
         var now = status.read();
-        // It has come back with its former settings, and so would the others.
+        // An instance that has refused the new files runs with its former settings, and so would the others.
         var refusal = now.evidence().findings().stream().filter(one -> one.is(ProblemKind.INSTANCE_IMPAIRED)
                 && one.subject().equals(service) && one.node().equals(step.node())
                 && one.settings().contains(ServiceFacts.Finding.FILES)).findFirst();

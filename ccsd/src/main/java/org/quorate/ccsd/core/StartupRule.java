@@ -9,8 +9,8 @@ import org.quorate.api.cman.NodeName;
  * agreement that was made on top of it, as one of two nodes may have while the other was off; without a quorate cluster
  * the later agreement, and of one epoch the higher version. Ties keep the local file.
  */
-public final class StartRule {
-    private StartRule() {}
+public final class StartupRule {
+    private StartupRule() {}
 
     /**
      * What a node of this cluster has.
