@@ -32,20 +32,24 @@ class SimulationTest {
     private static void run(long first, int seeds) {
         long commits = 0;
         long promotions = 0;
+        long recoveries = 0;
         var failures = new TreeMap<Long, AssertionError>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {
                 var totals = new World(seed).run();
                 commits += totals.commits();
                 promotions += totals.promotions();
+                recoveries += totals.recoveries();
             } catch (AssertionError failure) {
                 failures.put(seed, failure);
                 System.out.println("seed " + seed + ": " + failure.getCause().getMessage());
             }
         }
-        System.out.println(seeds + " seeds, " + promotions + " promotions, " + commits + " acknowledged commits");
+        System.out.println(seeds + " seeds, " + promotions + " promotions, " + recoveries + " recoveries in place, "
+                + commits + " acknowledged commits");
 
         assertThat(failures.keySet()).as(() -> failures.firstEntry().getValue().getMessage()).isEmpty();
         assertThat(promotions).isGreaterThanOrEqualTo(seeds);
+        assertThat(recoveries).isGreaterThanOrEqualTo(seeds / 10);
     }
 }
