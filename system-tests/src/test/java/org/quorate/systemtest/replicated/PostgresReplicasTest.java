@@ -18,7 +18,7 @@ import org.quorate.systemtest.kit.Polling;
 /** Removes and adds a replica as docs/postgresql.md says, and kills backends, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 class PostgresReplicasTest {
     private static final String KILL_BACKEND = "kill -s KILL $(pgrep -f -P $(head -n 1 " + PostgresRecipe.DATA
             + "/postmaster.pid) 'background writer')";
