@@ -109,9 +109,9 @@ final class ManualPrimary {
         if (!round.isRecordsPrimary() && round.data().leftAt() == 0) {
             return Optional.of("its WAL cannot be compared with that of " + round.record().primary() + CHOICE);
         }
-        var conflict = elsewhere(round.view()).or(() -> lacksOwnWal(round)).or(() -> others(round).stream()
+        var conflict = elsewhere(round.view()).or(() -> others(round).stream()
                 .filter(node -> hasReported(round, node) && !covers(round, round.view().state(node))).findFirst()
-                .map(node -> "lacks WAL that " + node + " has"));
+                .map(node -> "lacks WAL that " + node + " has")).or(() -> lacksOwnWal(round));
         if (conflict.isPresent()) {
             return Optional.of(conflict.get() + CHOICE);
         }
