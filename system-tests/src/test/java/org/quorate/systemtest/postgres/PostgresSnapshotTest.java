@@ -173,7 +173,9 @@ class PostgresSnapshotTest extends OnPostgresNodes {
             String last = a.sql("select pg_walfile_name(pg_switch_wal())");
             assertThat(last).startsWith("0000000" + timeline);
             cluster.checkUntil(() -> cluster.sh("ls archive").contains(last));
-            assertThat(a.sql("select failed_count from pg_stat_archiver")).isEqualTo("0");
+            // Each return to the same copy ends timeline 1 with the same partial file, which the cluster sets aside.
+            assertThat(a.sql("select last_failed_wal from pg_stat_archiver"))
+                    .matches(timeline == 2 ? "" : "|00000001\\w+\\.partial");
             stop(a, b);
             putBack(a, "data");
             if (timeline == 3) {
