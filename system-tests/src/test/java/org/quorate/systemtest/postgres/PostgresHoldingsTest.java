@@ -17,7 +17,7 @@ import org.quorate.testing.Loopback;
 /** The primary's list of what a switchover loses, compared with what one does lose. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("upkeep")
+@Tag("part-upkeep")
 class PostgresHoldingsTest extends OnPostgresNodes {
     private static final String SLOTS = "select string_agg(slot_name, ' ' order by slot_name) from pg_replication_slots"
             + " where slot_name !~ '^quorate_'";

@@ -26,7 +26,7 @@ import org.quorate.systemtest.kit.Page;
 /** The needs of a database's clients: their slots and unlogged tables, and the port that their load balancer asks. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PostgresClientsTest {

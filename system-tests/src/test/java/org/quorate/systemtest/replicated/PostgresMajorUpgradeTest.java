@@ -22,7 +22,7 @@ import org.quorate.systemtest.kit.Page;
  */
 @Tag("installed")
 @Tag("nightly")
-@Tag("dba")
+@Tag("part-dba")
 class PostgresMajorUpgradeTest {
     private static final String NEWEST = "/opt/postgresql-newest";
     private static final String PGBACKREST = System.getProperty("quorate.pgbackrest", "");
