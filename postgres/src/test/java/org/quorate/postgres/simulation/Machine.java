@@ -126,6 +126,7 @@ final class Machine {
             world.trace("the administrator starts " + name);
             server = Optional.of(new ModelServer(world, this, true));
             server.get().startedByHand = true;
+            disk.flags.add(Data.Flag.STARTED_BY_HAND);
             server.get().wiring = Wiring.sending(Standbys.NONE, List.of());
         }
     }
@@ -299,6 +300,7 @@ final class Machine {
                 name + " starts a server on a directory that is in use or broken");
         World.require(!disk.lacksPart, name + " starts a server without its tablespace");
         disk.owner = name;
+        disk.flags.remove(Data.Flag.STARTED_BY_HAND);
         if (asStandby) {
             disk.flags.add(Data.Flag.STANDBY_SIGNAL);
         } else {
