@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.postgres.Holdings;
 import org.quorate.config.xml.Element;
 import org.quorate.health.ClusterStatus;
-import org.quorate.tools.admin.service.ServiceDrafts;
 import org.quorate.whatif.Fate;
 import org.quorate.whatif.Prediction;
 import org.quorate.whatif.SwitchoverLoss;
@@ -29,7 +29,7 @@ record DatabaseHoldings(ActiveConfig active) {
      * @return the notes on the primaries that have not answered; empty if there was none to ask
      */
     Optional<Effect> refresh(List<ServiceName> services) throws IOException, InterruptedException {
-        if (!hasDatabase(active.config().root())) {
+        if (databasesIn(active.config().root()).findAny().isEmpty()) {
             return Optional.empty();
         }
         var status = active.status();
@@ -56,8 +56,9 @@ record DatabaseHoldings(ActiveConfig active) {
         return losses;
     }
 
-    private static boolean hasDatabase(Element element) {
-        return element.name().equals(TYPE) || element.children().stream().anyMatch(DatabaseHoldings::hasDatabase);
+    private static Stream<Element> databasesIn(Element element) {
+        return element.name().equals(TYPE) ? Stream.of(element)
+                : element.children().stream().flatMap(DatabaseHoldings::databasesIn);
     }
 
     private static boolean isChecked(ClusterStatus.Instance instance, ClusterStatus status) {
@@ -65,8 +66,8 @@ record DatabaseHoldings(ActiveConfig active) {
     }
 
     private List<String> attributesOf(String service) throws WrongInput {
-        return new ServiceDrafts(active.draft(), service).ofType(TYPE).stream()
-                .map(resource -> Holdings.attribute(resource.attribute("name", ""))).toList();
+        return databasesIn(active.draft().names().service(service))
+                .map(use -> Holdings.attribute(use.attribute("ref", use.attribute("name", "")))).toList();
     }
 
     private Effect refresh(String attribute, ClusterStatus.Instance primary, ClusterStatus status)
