@@ -94,7 +94,7 @@ public final class DataDirectory {
                 wal = pages.segments().isEmpty() ? Inventory.Condition.MISSING : Inventory.Condition.MISMATCHED;
             } else {
                 end = control.state() == Control.State.SHUT_DOWN && !pages.continuesAfter(checkpoint, control.reached())
-                        ? control.reached() : pages.end().position();
+                        ? control.reached() : pages.reachableFrom(checkpoint);
             }
         }
         return new Inventory.OnDisk(parts.observe(control.version(), wal, restoring), end,

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.postgres.core.archive.WalFiles;
 import org.quorate.postgres.host.TextFiles;
 
@@ -59,6 +60,30 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
             }
         }
         return new End(0, Optional.empty());
+    }
+
+    /**
+     * The position that a replay from a checkpoint can reach. An old copy that is put over the present files leaves
+     * later segments behind, but one of its own is not full, and the replay ends there.
+     */
+    long reachableFrom(long checkpoint) throws IOException {
+        long end = end().position();
+        var byStart = segments().stream().collect(Collectors.groupingBy(this::startOf));
+        for (long start = checkpoint - checkpoint % segmentBytes; start + segmentBytes < end; start += segmentBytes) {
+            long reached = start;
+            for (String name : byStart.getOrDefault(start, List.of())) {
+                reached = Math.max(reached, filledTo(name));
+            }
+            if (reached < start + segmentBytes) {
+                return reached;
+            }
+        }
+        return end;
+    }
+
+    private long filledTo(String name) throws IOException {
+        long next = startOf(name) + segmentBytes;
+        return page(name, next - pageBytes).isPresent() ? next : endIn(name).position();
     }
 
     /** PostgreSQL syncs a segment before it begins the next, so only pages that were never flushed can be missing. */

@@ -41,6 +41,32 @@ class WalPagesTest {
     }
 
     @Test
+    void aReplayReachesTheEndUnlessAnOlderSegmentWasPutBack(@TempDir Path folder) throws IOException {
+        var pages = new WalPages(folder, SYSTEM, PAGE, SEGMENT);
+        var first = folder.resolve(String.format(Locale.ROOT, "%08X%016X", 1, 0));
+        for (int seed = 0; seed < 200; seed++) {
+            var random = new Random(seed * 0x9E3779B97F4A7C15L);
+            var log = new Log(random);
+            log.append(26 + 8 * random.nextInt(60));
+            int checkpoint = log.last;
+            int early = log.position;
+            log.save(folder);
+            byte[] snapshot = Files.readAllBytes(first);
+            while (log.position < 3 * SEGMENT) {
+                log.append(26 + 8 * random.nextInt(random.nextBoolean() ? 8 : 60));
+                if (random.nextInt(4) == 0) {
+                    log.switchSegment();
+                }
+            }
+            log.save(folder);
+
+            assertThat(pages.reachableFrom(checkpoint)).as("seed " + seed).isEqualTo(log.position);
+            Files.write(first, snapshot);
+            assertThat(pages.reachableFrom(checkpoint)).as("seed " + seed).isEqualTo(early);
+        }
+    }
+
+    @Test
     void theWalOfAnotherDatabaseCountsAsNone(@TempDir Path folder) throws IOException {
         var log = new Log(new Random(1));
         log.append(50);

@@ -227,6 +227,23 @@ class PostgresSnapshotTest extends OnPostgresNodes {
         assertThat(a.rows()).isEqualTo("1");
     }
 
+    /** The later segments stay in pg_wal, but no replay reaches them. */
+    @Test
+    void aSnapshotThatIsCopiedOverThePresentFilesIsRefused() throws IOException {
+        create(1, "on").form();
+        saveRunning(a, "data");
+        a.sql(MIGRATION);
+        a.sql("select pg_switch_wal()");
+        a.sql("insert into t values (2)");
+        stop(a);
+        a.asOwner("rm saved/postmaster.pid && cp -a saved/. data");
+
+        start(a);
+
+        assertCannotBePromoted(a);
+        assertThat(a.note()).matches(POSITIONS);
+    }
+
     @Test
     void anotherNodesDirectoryCountsOnlyOnceItHasFollowed() throws IOException {
         create(2, "on").form();
