@@ -148,7 +148,9 @@ final class Following {
     }
 
     private Round waiting(Round round, String note) {
-        return round.note(findings.trouble(round).orElse(note)).put(Attribute.LAG, "").succeed();
+        var fullDisk = Room.of(round).filter(_ -> Room.isUsedUp(round)).flatMap(Room::trouble)
+                .map(trouble -> "receives no WAL, because " + trouble.text());
+        return round.note(findings.trouble(round).or(() -> fullDisk).orElse(note)).put(Attribute.LAG, "").succeed();
     }
 
     /** The WAL receiver fetches the primary's history before it finds that it cannot follow. */

@@ -89,8 +89,10 @@ record Room(Round round, Inventory inventory, Inventory.Part disk, Upkeep.Retent
     /** The first disk that is short of room, and the slot that holds the most WAL if that matters. */
     Optional<Trouble> trouble() {
         var cramped = Stream.concat(Stream.of(disk), inventory.parts().stream()).filter(Room::isShort).findFirst();
-        var holder = slots().max(Comparator.comparingLong(inventory::heldBytes)).filter(slot ->
-                inventory.heldBytes(slot) > Math.max(isShort(disk) ? 0 : ownBytes() / 4, HARMLESS_BYTES));
+        // A replica keeps a slot for the running primary too, and nobody can do anything about that one.
+        var holder = slots().filter(slot -> !slot.name().equals(Slots.nameOf(round.record().primary())))
+                .max(Comparator.comparingLong(inventory::heldBytes)).filter(slot ->
+                        inventory.heldBytes(slot) > Math.max(isShort(disk) ? 0 : ownBytes() / 4, HARMLESS_BYTES));
         return cramped.or(() -> holder.map(_ -> disk)).map(part -> Trouble.plain(part.path() + " has "
                 + Primary.size(part.freeBytes()) + " of " + Primary.size(part.totalBytes()) + " free"
                 + holder.map(slot -> ", and the slot " + slot.name() + " holds "

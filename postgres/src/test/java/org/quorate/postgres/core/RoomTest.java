@@ -66,6 +66,7 @@ class RoomTest {
         quorate_c | 110 | 290 | , and the slot quorate_c holds 110 MB of WAL; bring c back soon, or it will need a clone
         barman    | 40  | 190 | , and the slot barman holds 40 MB of WAL; let its consumer catch up, or drop it
         barman    | 1   | 190 | ; make room there
+        quorate_a | 110 | 190 | ; make room there
         """)
     void littleRoomIsReportedWithTheSlotThatHoldsIt(String slot, long held, long free, String end) {
         var round = round(slot, held, free, 900, 400, new Call(Call.Action.STATUS, "", 3, Moment.START));
