@@ -203,7 +203,8 @@ final class CallLoop {
                     logged = call.isCheck() ? "" : logged;
                     view.filter(_ -> answer.result() != Step.Result.FAILURE && (call.isCheck()
                             || facts.server().is(Server.Phase.ABSENT, Server.Phase.STOPPING)))
-                            .ifPresent(cluster -> directory.restamp(facts, cluster.self()));
+                            .ifPresent(cluster -> directory.restamp(facts, cluster.self(),
+                                    call.action() == Call.Action.STOP));
                     return answer;
                 }
                 try {

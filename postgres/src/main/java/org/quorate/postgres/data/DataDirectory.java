@@ -21,6 +21,7 @@ import org.quorate.postgres.core.fact.Facts;
 import org.quorate.postgres.core.fact.Inventory;
 import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
@@ -97,7 +98,7 @@ public final class DataDirectory {
                         ? control.reached() : pages.reachableFrom(checkpoint);
             }
         }
-        return new Inventory.OnDisk(parts.observe(control.version(), wal, restoring), end,
+        return new Inventory.OnDisk(parts.observe(control.version(), moment(), wal, restoring), end,
                 restoring ? "" : parts.owner());
     }
 
@@ -235,20 +236,37 @@ public final class DataDirectory {
 
     /** Notes that the parts of the database belong together, and to this node. A full disk must stop no server. */
     public void stamp(String self) {
+        stamp(self, false);
+    }
+
+    private String moment() {
+        return control.timeline() + "-" + controlFile.map(ControlFile::checkpoint).orElse(0L);
+    }
+
+    private void stamp(String self, boolean stopped) {
         try {
-            parts.stamp(self, control.version(), control.timeline() + "-" + controlFile().checkpoint());
+            parts.stamp(self, control.version(), moment());
+            if (stopped) {
+                parts.noteStop(control.version(), moment());
+            }
         } catch (IOException failure) {
             Log.write("cannot stamp the tablespaces: " + Failures.describe(failure));
         }
     }
 
-    /** The same after a call, unless that would cover up what has happened to the copy. */
-    public void restamp(Facts facts, String self) {
+    /**
+     * Stamps the parts after a call, unless that would cover up what has happened to the copy.
+     *
+     * @param stops whether the call stops the instance
+     */
+    public void restamp(Facts facts, String self, boolean stops) {
         var disk = facts.data().onDisk();
         if (!disk.parts().isEmpty() && facts.job().state() == Job.State.NONE
                 && (disk.owner().equals(self) || facts.server().ours() && facts.server().session().isPresent())
                 && disk.parts().stream().allMatch(part -> part.condition() == Inventory.Condition.WHOLE)) {
-            stamp(self);
+            stamp(self, stops && facts.server().is(Server.Phase.ABSENT)
+                    && (control.state() == Control.State.SHUT_DOWN
+                            || control.state() == Control.State.SHUT_DOWN_IN_RECOVERY));
         }
     }
 

@@ -46,24 +46,27 @@ record Parts(Path data) {
     }
 
     /** With {@code restoring}, the tablespaces are not judged: the start of a backup first makes their links. */
-    List<Inventory.Part> observe(int version, Condition wal, boolean restoring) throws IOException {
+    List<Inventory.Part> observe(int version, String stamp, Condition wal, boolean restoring) throws IOException {
         var parts = new ArrayList<>(List.of(part(Inventory.Kind.DATA, data, Condition.WHOLE),
                 part(Inventory.Kind.WAL, target(data.resolve(DataDirectory.WAL)), wal)));
         var stamped = stamped();
         for (var link : tablespaces().entrySet()) {
             parts.add(part(Inventory.Kind.TABLESPACE, link.getValue(), restoring ? Condition.WHOLE
-                    : condition(link.getValue(), version, stamped.getOrDefault(link.getKey(),
+                    : condition(link.getValue(), version, stamp, stamped.getOrDefault(link.getKey(),
                             new Stamped(List.of(), data)))));
         }
         return parts;
     }
 
-    private static Condition condition(Path location, int version, Stamped known) throws IOException {
+    private Condition condition(Path location, int version, String stamp, Stamped known) throws IOException {
         if (Staging.versions(location, version).isEmpty()) {
             return Condition.MISSING;
         }
-        return !known.location().equals(location) || known.stamps().contains(stampOf(location, version))
-                ? Condition.WHOLE : Condition.MISMATCHED;
+        // A stamp that is gone shows nothing: somebody may have tidied up, or moved only the server's files.
+        String found = stampOf(location, version);
+        boolean otherStamp = known.location().equals(location) && !found.isEmpty() && !known.stamps().contains(found);
+        return otherStamp || new NewestFiles(data).showsOlder(location, stamp) ? Condition.MISMATCHED
+                : Condition.WHOLE;
     }
 
     private static Inventory.Part part(Inventory.Kind kind, Path path, Condition condition) {
@@ -99,6 +102,7 @@ record Parts(Path data) {
 
     /** Notes that the parts belong together, and to this node. It writes nothing unless something has changed. */
     void stamp(String node, int version, String stamp) throws IOException {
+        new NewestFiles(data).forget();
         var known = stamped();
         var tablespaces = tablespaces();
         tablespaces.values().removeIf(location -> !Files.isDirectory(location));
@@ -122,6 +126,15 @@ record Parts(Path data) {
                 Files.deleteIfExists(dropped.location().resolve(STAMP + version));
             }
         }
+    }
+
+    /** Notes the newest files of a server that has stopped. */
+    void noteStop(int version, String stamp) throws IOException {
+        var folders = new ArrayList<Path>();
+        for (var location : tablespaces().values()) {
+            folders.addAll(Staging.versions(location, version));
+        }
+        new NewestFiles(data).note(folders, stamp);
     }
 
     private void write(String node, SortedMap<String, Stamped> tablespaces) throws IOException {

@@ -292,6 +292,28 @@ class PostgresSnapshotTest extends OnPostgresNodes {
     }
 
     @Test
+    void aTablespaceIsJudgedByItsFilesAndNeedsNoStamp() throws IOException {
+        create(1, "on").form();
+        a.asOwner("mkdir space");
+        a.sql("create tablespace space location '" + a.root + "/space'");
+        a.sql("alter table t set tablespace space");
+        cluster.check();
+        String files = a.asOwner("ls -d space/PG_*");
+        saveRunning(a, files);
+        a.sql("insert into t values (1)");
+        stop(a);
+        a.asOwner("mv " + files + " newest && cp -a saved " + files);
+
+        start(a);
+
+        assertCannotBePromoted(a);
+        assertThat(a.note()).contains("space is not of the same moment as the data directory");
+        a.asOwner("rm -r " + files + " space/quorate.stamp.* && mv newest " + files);
+        cluster.promote(a);
+        assertThat(a.rows()).isEqualTo("1");
+    }
+
+    @Test
     void anOldDataDirectoryReplaysTheNewerWalBesideIt() throws IOException {
         create(1, "on");
         a.asOwner("mv data/pg_wal wal && ln -s $PWD/wal data/pg_wal");
