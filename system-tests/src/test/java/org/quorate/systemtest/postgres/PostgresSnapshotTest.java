@@ -137,7 +137,8 @@ class PostgresSnapshotTest extends OnPostgresNodes {
         save(a, "data");
         start(a);
         a.succeeds("promote");
-        a.sql(MIGRATION);
+        // PostgreSQL itself refuses a replica that is ahead by a whole segment.
+        a.sql("create table migration as select generate_series(1, 2000)");
         stop(a);
         putBack(a, "data");
         forgetWatermark(a);
