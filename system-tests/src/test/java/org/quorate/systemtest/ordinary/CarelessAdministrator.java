@@ -197,7 +197,8 @@ final class CarelessAdministrator {
         awaitCalm();
         if (starts.contains("/etc/restore") || starts.equals(workloads.starts(service).getFirst())) {
             // A retry leaves an address or a disk alone that is not a whole copy, since somebody is at work there.
-            assertThat(Workloads.ownerOf(service, workloads.now())).as("an owner beside %s", starts).isEmpty();
+            assertThat(Workloads.of(service, workloads.now())).as("the resources beside %s", starts)
+                    .hasSize((int) starts.lines().count());
             workloads.stop(service);
         }
         awaitRunning(Workloads.ALL);
