@@ -168,6 +168,28 @@ class FalseFindingsTest {
         assertThat(cluster.why(vm.text()).record().owner()).as(cluster::story).isEqualTo(owner);
     }
 
+    /** No owner has told the VM's identity yet, and the only node that can tell it has the locks for its start. */
+    @Test
+    void aVmOfAnotherNodeIsNotTakenForOneThatIsAboutToStart() {
+        var vm = ServiceName.parse("vm:web");
+        create(DOMAINS);
+        world.identities.put("probe vm:web", "uuid=shared");
+        world.identities.put("probe vm:web on 3", "uuid=own");
+        cluster.pass(30);
+        world.node(2).stopDaemons();
+        cluster.pass(30);
+        world.durations.put("status vm:web on 3", Duration.ofSeconds(3));
+        cluster.update(DOMAINS + "<vm name='web' domain='pair'/>");
+        // The question under the lock is the first for an event master, and otherwise the second.
+        cluster.pass(central ? 2 : 5);
+        Stream.of("probe", "status").forEach(action -> world.exitCodes.put(action + " vm:web on 3", 0));
+
+        cluster.pass(60);
+
+        assertThat(cluster.starts()).as(cluster::story).containsExactly("vm:web");
+        assertThat(cluster.why(vm.text()).record().owner()).isEqualTo(1);
+    }
+
     @Test
     void aScriptThatPassesOnAllStandbysIsDoubted() {
         boot(service("all", "<ip address='10.0.0.1'/>" + APP));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -88,14 +89,16 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
         if (use.role() == Role.REPLICA) {
             return includesRole();
         }
-        return includesOwn(service) || isAmidRestart() && Credibility.isInQuestion(use)
-                || by.partsOf(use.path()).stream().noneMatch(part -> context.parts().isInUse(part, by));
+        return includesOwn(service) || by.partsOf(use.path()).stream()
+                .noneMatch(part -> context.parts().isInUse(part, by) && !isLockedForStart(part));
     }
 
-    /** A restart keeps its locks. If it waits for a round, only this node can show that a script's check can fail. */
-    private boolean isAmidRestart() {
-        return context.record(service).is(STOPPED) && context.startProbes().isInterrupted(service)
-                && context.startProbes().isAwaited(service);
+    /**
+     * Whether this node has a part's lock for a start that has not begun. It may be the only node that can tell the
+     * part's identity, or show that its check can fail.
+     */
+    private boolean isLockedForStart(Part part) {
+        return context.record(service).is(STOPPED) && context.parts().isOnlyUsedBy(part, service);
     }
 
     /** An update stops a new instance before it starts it, so its role does not matter. */

@@ -110,7 +110,7 @@ final class Starting {
         if (refused.isPresent()) {
             return then.apply(refused.get());
         }
-        // A node does not probe what it holds the locks of, so the probe comes first, and again after a wait for them.
+        // The probe comes before the locks, and again after a wait for them.
         return new RequestStep.Probe(() -> own(asked, then));
     }
 

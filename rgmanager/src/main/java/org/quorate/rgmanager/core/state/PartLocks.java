@@ -348,6 +348,12 @@ public final class PartLocks {
         return entry != null && !entry.users.isEmpty() && !(entry.shared && by.isShared(part));
     }
 
+    /** Whether no other service of this node has a part. */
+    public boolean isOnlyUsedBy(Part part, ServiceName service) {
+        var entry = entries.get(part);
+        return entry == null || entry.users.stream().allMatch(service::equals);
+    }
+
     /** Whether any service of this node has the lock of a resource. */
     public boolean holdsAny() {
         return entries.values().stream().anyMatch(entry -> !entry.users.isEmpty());
