@@ -132,6 +132,26 @@ class FreshProbesTest {
         assertThat(owner()).as(cluster::story).isEqualTo(standby);
     }
 
+    /** The script has run on the standby since before the service existed, so it has never failed there. */
+    @Test
+    void aScriptThatSeemedToSucceedAlwaysIsBelievedOnceItFailsElsewhere() {
+        cluster = new ServiceWorld(4, 2, central, "");
+        world = cluster.world;
+        cluster.pass(30);
+        world.exitCodes.put("status script:app", 0);
+        cluster.update("<service name='a'>" + APP + "</service>");
+        cluster.pass(30);
+        int standby = 3 - owner();
+        world.exitCodes.clear();
+        cluster.startByHand(standby, "a", "script:app");
+        cluster.act(DISABLE, "a", 0);
+
+        cluster.act(ENABLE, "a", 0);
+        cluster.pass(10);
+
+        assertThat(owner()).as(cluster::story).isEqualTo(standby);
+    }
+
     @Test
     void theNextNodeAfterASlowFailedStartLooksAgain() {
         boot(service(APP));

@@ -19,6 +19,8 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 final class Credibility {
     /** By object, whether its check tells a running resource from a stopped one; absent while that is unknown. */
     private final SortedMap<String, Boolean> tells = new TreeMap<>();
+    /** The objects that count as always active only because no node had seen their check fail. */
+    private final SortedSet<String> presumed = new TreeSet<>();
     /** The objects whose check needs no further try while another node runs them. */
     private final SortedSet<String> calibrated = new TreeSet<>();
     /** The objects that this node has stopped, and not probed since. */
@@ -56,6 +58,11 @@ final class Credibility {
         } else if (reading.is(State.ACTIVE) && isInQuestion(reading.use()) && scope.purpose().calibrates()) {
             if (afterStop || scope.purpose() == ProbePurpose.CALIBRATION && !tells.containsKey(object)) {
                 tells.put(object, false);
+                if (afterStop) {
+                    presumed.remove(object);
+                } else {
+                    presumed.add(object);
+                }
             } else if (scope.runsElsewhere() && scope.hasAddress()) {
                 // It may ask that address. Another standby's failure shows that it does not.
                 tells.remove(object, true);
@@ -78,14 +85,18 @@ final class Credibility {
             precise.add(object);
         }
         tells.put(object, true);
+        presumed.remove(object);
         inactiveAt.put(object, starts);
         echoed.remove(object);
         misleading.remove(object);
         unproven.remove(object);
     }
 
-    /** Another node has found an object inactive. What this node has seen itself counts for more. */
+    /** Another node has found an object inactive. What this node has seen after its own stop counts for more. */
     void wasInactiveElsewhere(String object) {
+        if (presumed.remove(object)) {
+            tells.remove(object);
+        }
         tells.putIfAbsent(object, true);
     }
 
