@@ -81,11 +81,6 @@ final class Amha implements AutoCloseable {
         return client.await(since, Client.Seen::answered, Duration.ZERO).map(client::silenceMillis).orElse(0L);
     }
 
-    /** Whether the client was answered all the time by the same. */
-    boolean uninterrupted() {
-        return client.await(since, seen -> true, Duration.ZERO).isEmpty();
-    }
-
     Optional<Client.Seen> answer(Blade from) {
         return client.await(since, seen -> seen.who().equals(from.name()), SETTLING);
     }

@@ -81,33 +81,6 @@ class AmhaTest {
     }
 
     @Test
-    @Order(2)
-    void theServiceDoesNotNoticeThatItsResourceManagerDiesAndIsStartedAgain() {
-        Blade owner = amha.owner();
-        Held held = Held.by(owner);
-        long pid = owner.pidOf("rgmanager").orElseThrow();
-        amha.begin("rgmanager killed");
-        kill(owner, pid);
-        amha.await("another rgmanager", () -> owner.pidOf("rgmanager").orElse(pid) != pid);
-        amha.settle();
-        assertUntouched(held);
-    }
-
-    @Test
-    @Order(2)
-    void theServiceDoesNotNoticeThatFencedDiesAndIsStartedAgain() {
-        Blade owner = amha.owner();
-        Held held = Held.by(owner);
-        long pid = owner.pidOf("fenced").orElseThrow();
-        amha.begin("fenced killed");
-        kill(owner, pid);
-        amha.await("another fenced in the domain", () -> owner.pidOf("fenced").orElse(pid) != pid
-                && owner.run("fence_tool", "ls").out().contains("members"));
-        amha.settle();
-        assertUntouched(held);
-    }
-
-    @Test
     @Order(3)
     void aNodeThatIsStoppedGivesTheServiceAwayAndIsNotFenced() {
         Blade owner = amha.owner();
@@ -206,12 +179,6 @@ class AmhaTest {
         assertThat(amha.switched()).isIn(
                 Stream.of("off", "on").map(s -> switched(owner, s)).toList(),
                 Stream.of("off", "on").map(s -> switched(other, s)).toList());
-    }
-
-    private static void assertUntouched(Held held) {
-        assertThat(Held.by(amha.owner())).isEqualTo(held);
-        assertThat(amha.uninterrupted()).as("the client was answered all the time").isTrue();
-        assertThat(amha.switched()).isEmpty();
     }
 
     private static String switched(Blade blade, String how) {

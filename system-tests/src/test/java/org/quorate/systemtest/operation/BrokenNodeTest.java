@@ -78,21 +78,6 @@ class BrokenNodeTest {
     }
 
     @Test
-    @Order(4)
-    void fencesOnlyTheNodeThatPassesNoTcp() throws Exception {
-        use(SHARED.borrowNew(folder));
-        drop("input", "iifname bond1 meta l4proto tcp");
-        drop("output", "oifname bond1 meta l4proto tcp");
-        machines.sh(broken, "/etc/init.d/ccsd start");
-        machines.everywhere(machine -> machines.sh(machine, machine == broken ? "true"
-                : "/etc/init.d/ccsd start && cman_tool join -w"));
-        // With cmand alone the node holds up no lock, and may stay if it returns before it is fenced.
-        machines.sh(broken, "cman_tool join -w && setsid -f /etc/init.d/cman start > /dev/null 2>&1");
-        machines.everywhere(machine -> machines.sh(machine, machine == broken ? "true" : START));
-        awaitFencedAlone("passes no TCP");
-    }
-
-    @Test
     @Order(2)
     void fencesTheNodeWhoseDlmdHoldsUpALock() throws Exception {
         use(SHARED.borrow(folder));

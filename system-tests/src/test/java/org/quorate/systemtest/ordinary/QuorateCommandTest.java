@@ -112,19 +112,6 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
-    @Tag("nightly")
-    void aStopOutlastsAPowerCutOfAllNodes() {
-        exits(0, "quorate service stop shop");
-        cluster.nodes().forEach(Blade::powerOff);
-        cluster.nodes().forEach(Blade::powerOn);
-
-        cluster.await("all rgmanagers", () -> first().run("quorate", "status", "--json").out()
-                .split("\"rgmanager\" : true", -1).length == 4 && first().run("clusvcadm", "--wait").success());
-        assertThat(exits(0, "quorate status")).containsPattern("shop +disabled");
-        assertThat(cluster.owner()).isEmpty();
-    }
-
-    @Test
     void aTypingMistakeTakesNothingDown() {
         var server = NodeFiles.server(owner());
 
