@@ -29,6 +29,9 @@ public final class InternalProtocol {
                     .with(FIRST + 11, InternalRequest.SilencesQuery.class)
                     .with(FIRST + 12, InternalRequest.ValueQuery.class)
                     .with(FIRST + 13, InternalRequest.SetValue.class)
+                    .with(FIRST + 40, InternalRequest.MarginsQuery.class)
+                    .with(FIRST + 41, InternalRequest.PeaksSeen.class)
+                    .with(FIRST + 42, InternalRequest.LimitsQuery.class)
                     .with(FIRST + 14, InternalRequest.FencingTimed.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
@@ -42,6 +45,8 @@ public final class InternalProtocol {
                     .with(FIRST + 8, InternalReply.Resources.class)
                     .with(FIRST + 9, InternalReply.ChangeState.class)
                     .with(FIRST + 10, InternalReply.Silences.class)
+                    .with(FIRST + 40, InternalReply.MarginsKept.class)
+                    .with(FIRST + 41, InternalReply.Limits.class)
                     .with(FIRST + 11, InternalReply.Value.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */

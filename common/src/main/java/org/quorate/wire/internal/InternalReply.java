@@ -7,6 +7,8 @@ import org.quorate.api.ccs.NodeState;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.MemberState;
 import org.quorate.api.rgmanager.RgReply;
+import org.quorate.margin.Limit;
+import org.quorate.margin.Margins;
 import org.quorate.wire.pulse.SilentDaemon;
 
 /** The reply to an {@link InternalRequest}. */
@@ -50,6 +52,12 @@ public sealed interface InternalReply {
 
     /** The value of an attribute; empty if it is not set. */
     record Value(String text) implements InternalReply {}
+
+    /** The margins of the last days. */
+    record MarginsKept(Margins margins) implements InternalReply {}
+
+    /** The limits by this version of cluster.conf, in the order of the question. */
+    record Limits(int version, List<Limit> all) implements InternalReply {}
 
     /** The resources of the services, parents first. */
     record Resources(List<ResourceFact> all) implements InternalReply {

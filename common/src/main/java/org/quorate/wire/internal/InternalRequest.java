@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.Touched;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Timed;
 
 /** A request that is no API. A daemon takes it on the same sockets as the requests of its own protocol. */
 public sealed interface InternalRequest {
@@ -47,6 +49,15 @@ public sealed interface InternalRequest {
      * @param owners the node of each service that runs whole
      */
     record TestDraft(byte[] document, Map<String, String> owners) implements InternalRequest {}
+
+    /** Asks the local ccsd for the {@link InternalReply.MarginsKept} of all members, and another one for its own. */
+    record MarginsQuery(int mostOfKind) implements InternalRequest {}
+
+    /** Tells the local ccsd of new peaks, and is answered with an empty {@link InternalReply.MarginsKept}. */
+    record PeaksSeen(List<Margin> margins) implements InternalRequest {}
+
+    /** Asks rgmanager or fenced for the {@link InternalReply.Limits} that it would now put on these calls. */
+    record LimitsQuery(List<Timed> calls) implements InternalRequest {}
 
     /** Asks rgmanager for {@link InternalReply.Facts}. */
     record FactsQuery() implements InternalRequest {}
