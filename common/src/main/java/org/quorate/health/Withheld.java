@@ -1,10 +1,12 @@
 package org.quorate.health;
 
+import java.util.List;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
+import org.quorate.event.ClusterEvent;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 
@@ -45,6 +47,27 @@ public final class Withheld {
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
                 facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders(),
                 facts.sightings().stream().map(Sighting::withoutOutput).toList(), facts.breaches(), facts.walk());
+    }
+
+    /** Without reasons and errors, and without who has given an order. */
+    public static ClusterEvent from(ClusterEvent event) {
+        return switch (event) {
+            case ClusterEvent.DaemonStarted _, ClusterEvent.NodeJoined _, ClusterEvent.NodeLeft _,
+                    ClusterEvent.NodeLost _, ClusterEvent.QuorumChanged _, ClusterEvent.PowerAsked _,
+                    ClusterEvent.NodeFenced _ -> event;
+            case ClusterEvent.GaveUp one -> new ClusterEvent.GaveUp(one.daemon(), one.ground(), text(one.why()));
+            case ClusterEvent.NodeSuspected one ->
+                    new ClusterEvent.NodeSuspected(one.node(), one.sign(), one.silentMillis(), text(one.detail()));
+            case ClusterEvent.FenceTried one -> new ClusterEvent.FenceTried(one.node(), one.level(), "", List.of(),
+                    one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()));
+            case ClusterEvent.ServiceChanged one -> new ClusterEvent.ServiceChanged(one.service(), one.step(),
+                    one.node(), one.instance(), one.version(), text(one.why()));
+            case ClusterEvent.ConfigChanged one -> new ClusterEvent.ConfigChanged(one.version(), one.node(), "", "");
+            case ClusterEvent.Ordered one -> new ClusterEvent.Ordered(one.verb(), one.subject(), one.target(), "", "");
+            case ClusterEvent.CommandGiven one -> new ClusterEvent.CommandGiven(one.command(), "");
+            case ClusterEvent.WalkChanged one ->
+                    new ClusterEvent.WalkChanged(one.walk(), one.stage(), one.node(), text(one.text()), "");
+        };
     }
 
     /** Without its note. */

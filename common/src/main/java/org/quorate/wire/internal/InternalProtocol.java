@@ -29,6 +29,8 @@ public final class InternalProtocol {
                     .with(FIRST + 11, InternalRequest.SilencesQuery.class)
                     .with(FIRST + 12, InternalRequest.ValueQuery.class)
                     .with(FIRST + 13, InternalRequest.SetValue.class)
+                    .with(FIRST + 20, InternalRequest.EventsQuery.class)
+                    .with(FIRST + 21, InternalRequest.KeepEvents.class)
                     .with(FIRST + 40, InternalRequest.MarginsQuery.class)
                     .with(FIRST + 41, InternalRequest.PeaksSeen.class)
                     .with(FIRST + 42, InternalRequest.LimitsQuery.class)
@@ -45,6 +47,7 @@ public final class InternalProtocol {
                     .with(FIRST + 8, InternalReply.Resources.class)
                     .with(FIRST + 9, InternalReply.ChangeState.class)
                     .with(FIRST + 10, InternalReply.Silences.class)
+                    .with(FIRST + 20, InternalReply.Events.class)
                     .with(FIRST + 40, InternalReply.MarginsKept.class)
                     .with(FIRST + 41, InternalReply.Limits.class)
                     .with(FIRST + 11, InternalReply.Value.class),

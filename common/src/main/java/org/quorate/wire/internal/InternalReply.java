@@ -59,6 +59,17 @@ public sealed interface InternalReply {
     /** The limits by this version of cluster.conf, in the order of the question. */
     record Limits(int version, List<Limit> all) implements InternalReply {}
 
+    /**
+     * The nodes' records of events, that of the answering node first.
+     *
+     * @param clockMillis that node's wall clock when it got the query
+     */
+    record Events(long clockMillis, List<NodeEvents> nodes) implements InternalReply {
+        public Events {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /** The resources of the services, parents first. */
     record Resources(List<ResourceFact> all) implements InternalReply {
         public Resources {

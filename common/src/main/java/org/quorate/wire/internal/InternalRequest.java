@@ -59,6 +59,23 @@ public sealed interface InternalRequest {
     /** Asks rgmanager or fenced for the {@link InternalReply.Limits} that it would now put on these calls. */
     record LimitsQuery(List<Timed> calls) implements InternalRequest {}
 
+    /**
+     * Asks ccsd for {@link InternalReply.Events}: the local one for the cluster, another node's for its own record.
+     *
+     * @param ageMillis   how far to look back; the nodes' clocks may differ
+     * @param limitMillis a node that takes longer is left out
+     * @param brief       whether only a few members are asked, and only for their latest events
+     */
+    record EventsQuery(long ageMillis, long limitMillis, boolean brief) implements InternalRequest {}
+
+    /**
+     * Gives another node's ccsd copies of events, and is answered with an empty {@link InternalReply.Events}.
+     *
+     * @param clockMillis the sender's wall clock now
+     * @param events      in the form of {@code EventBytes}
+     */
+    record KeepEvents(long clockMillis, byte[] events) implements InternalRequest {}
+
     /** Asks rgmanager for {@link InternalReply.Facts}. */
     record FactsQuery() implements InternalRequest {}
 

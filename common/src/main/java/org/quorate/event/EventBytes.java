@@ -1,0 +1,86 @@
+package org.quorate.event;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.zip.CRC32;
+import org.quorate.wire.Cbor;
+import org.quorate.wire.MalformedFrameException;
+
+/**
+ * Recorded events as bytes, in files and between nodes. In format 1 each entry stands alone: the bytes {@code QEV}, the
+ * format's number as one byte, the payload's length and CRC-32 as four bytes each, and the payload, which is an
+ * {@link Entry} in CBOR. A reader skips whatever is no such entry. So a torn write, a damaged block or an event of a
+ * later release costs only the entries concerned.
+ */
+public final class EventBytes {
+    private static final int MAGIC = 'Q' << 24 | 'E' << 16 | 'V' << 8 | 1;
+    private static final int HEADER_BYTES = 3 * Integer.BYTES;
+
+    private EventBytes() {}
+
+    /** The payload. The event is CBOR too, of the record that {@link EventKinds} calls so. */
+    private record Entry(String node, long at, String kind, byte[] event) {}
+
+    /** The entries, one after the other. Such byte strings can be joined. */
+    public static byte[] of(Collection<Recorded> all) {
+        var bytes = new ByteArrayOutputStream();
+        for (var one : all) {
+            byte[] payload = Cbor.write(new Entry(one.node(), one.atMillis(), EventKinds.nameOf(one.event()),
+                    Cbor.write(one.event())));
+            bytes.writeBytes(ByteBuffer.allocate(HEADER_BYTES + payload.length).putInt(MAGIC).putInt(payload.length)
+                    .putInt(checksum(payload)).put(payload).array());
+        }
+        return bytes.toByteArray();
+    }
+
+    /** All entries that can be read, in their order. */
+    public static List<Recorded> read(byte[] bytes) {
+        var all = new ArrayList<Recorded>();
+        read(bytes, all::add);
+        return all;
+    }
+
+    /** The same one by one, for a reader that keeps few of them. */
+    public static void read(byte[] bytes, Consumer<Recorded> each) {
+        var buffer = ByteBuffer.wrap(bytes);
+        int at = 0;
+        while (at + HEADER_BYTES <= bytes.length) {
+            var payload = payloadAt(buffer, at);
+            payload.flatMap(EventBytes::parse).ifPresent(each);
+            at += payload.map(found -> HEADER_BYTES + found.length).orElse(1);
+        }
+    }
+
+    private static Optional<byte[]> payloadAt(ByteBuffer buffer, int at) {
+        int length = buffer.getInt(at + Integer.BYTES);
+        int begin = at + HEADER_BYTES;
+        if (buffer.getInt(at) != MAGIC || length < 0 || length > buffer.limit() - begin) {
+            return Optional.empty();
+        }
+        return Optional.of(Arrays.copyOfRange(buffer.array(), begin, begin + length))
+                .filter(payload -> checksum(payload) == buffer.getInt(at + 2 * Integer.BYTES));
+    }
+
+    private static Optional<Recorded> parse(byte[] payload) {
+        try {
+            var entry = Cbor.read(payload, Entry.class);
+            var type = EventKinds.typeOf(entry.kind());
+            return type.isEmpty() ? Optional.empty()
+                    : Optional.of(new Recorded(entry.node(), entry.at(), Cbor.read(entry.event(), type.get())));
+        } catch (MalformedFrameException ofLaterRelease) {
+            return Optional.empty();
+        }
+    }
+
+    private static int checksum(byte[] payload) {
+        var sum = new CRC32();
+        sum.update(payload);
+        return (int) sum.getValue();
+    }
+}

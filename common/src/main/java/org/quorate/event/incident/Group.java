@@ -1,0 +1,100 @@
+package org.quorate.event.incident;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.quorate.event.ClusterEvent.NodeFenced;
+import org.quorate.event.ClusterEvent.NodeLost;
+
+/** An incident while {@link Grouping} collects its events. */
+final class Group {
+    private Incident.Kind kind;
+    private String id;
+    private List<String> subjects = List.of();
+    /** The time of its latest event. */
+    private long lastMillis;
+    /** Its {@link NodeLost} events, from all sides of a split. */
+    private final List<HistoryEvent> losses = new ArrayList<>();
+    private final Set<String> fenced = new HashSet<>();
+    /** The lost nodes that are members again. */
+    private final Set<String> returned = new HashSet<>();
+
+    Group(Incident.Kind kind, String id, List<String> subjects) {
+        becomes(kind, id, subjects);
+    }
+
+    /** The cause is known better now. */
+    void becomes(Incident.Kind newKind, String newId, List<String> newSubjects) {
+        kind = newKind;
+        id = newId;
+        subjects = newSubjects;
+    }
+
+    void isAbout(String subject) {
+        subjects = List.of(subject);
+    }
+
+    void add(HistoryEvent one) {
+        lastMillis = Math.max(lastMillis, one.atMillis());
+        if (kind != Incident.Kind.NODE_LOST) {
+            return;
+        }
+        if (one.event() instanceof NodeLost) {
+            losses.add(one);
+            findLostNodes();
+        } else if (one.event() instanceof NodeFenced done && !done.how().equals(NodeFenced.REJOINED)) {
+            fenced.add(done.node());
+            findLostNodes();
+        }
+    }
+
+    /**
+     * After a split, each side says that it has lost the other. The word of a side does not count if its nodes were
+     * fenced, or if it lacked the quorum with which the other side went on.
+     */
+    private void findLostNodes() {
+        var outvoted = losses.stream().map(Group::loss).filter(NodeLost::quorate).map(NodeLost::node).toList();
+        subjects = losses.stream().filter(one -> fenced.contains(loss(one).node()) || !one.nodes().stream()
+                        .allMatch(seer -> fenced.contains(seer) || !loss(one).quorate() && outvoted.contains(seer)))
+                .map(one -> loss(one).node()).distinct().sorted().toList();
+    }
+
+    private static NodeLost loss(HistoryEvent one) {
+        return (NodeLost) one.event();
+    }
+
+    /** Whether this is the loss of a node that has not returned. */
+    boolean misses(String node) {
+        return kind == Incident.Kind.NODE_LOST && subjects.contains(node) && !returned.contains(node);
+    }
+
+    void returned(String node) {
+        returned.add(node);
+    }
+
+    /** Whether a further loss at this time probably has the same cause. */
+    boolean takesLoss(long atMillis, long withinMillis) {
+        return returned.isEmpty() && atMillis - losses.getFirst().atMillis() <= withinMillis;
+    }
+
+    boolean is(Incident.Kind one) {
+        return kind == one;
+    }
+
+    boolean isFault() {
+        return is(Incident.Kind.NODE_LOST) || is(Incident.Kind.SERVICE_FAILED);
+    }
+
+    List<String> subjects() {
+        return subjects;
+    }
+
+    long lastMillis() {
+        return lastMillis;
+    }
+
+    Incident toIncident(List<HistoryEvent> events, List<Outage> outages) {
+        return new Incident(id, kind, subjects, events, outages);
+    }
+}

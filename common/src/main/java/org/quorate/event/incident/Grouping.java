@@ -1,0 +1,265 @@
+package org.quorate.event.incident;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.ClusterEvent.Ordered;
+import org.quorate.event.ClusterEvent.ServiceChanged;
+import org.quorate.event.ClusterEvent.ServiceChanged.Step;
+import org.quorate.event.ClusterEvent.WalkChanged;
+import org.quorate.event.EventKinds;
+import org.quorate.event.incident.Incident.Kind;
+
+/**
+ * Gives each event of a history to an incident. An event about a lost node belongs to that loss, and a step of a
+ * service belongs to whatever has stopped the service. An event without such a tie belongs to the latest cause, unless
+ * a quiet minute has passed.
+ */
+final class Grouping {
+    private static final long QUIET = Duration.ofMinutes(1).toMillis();
+    /** How long before a loss its signs and its order may come. */
+    private static final long LEAD = Duration.ofMinutes(2).toMillis();
+    /** Losses within this time count as one incident, and so do a command and its orders. */
+    private static final long TOGETHER = Duration.ofSeconds(10).toMillis();
+    /** After so long without an event, a walk or a recovery that has no recorded end is over. */
+    private static final long ABANDONED = Duration.ofHours(1).toMillis();
+    private static final long DAY = Duration.ofDays(1).toMillis();
+
+    private final List<HistoryEvent> events;
+    /** The group of each event that has been placed, by the event's index. */
+    private final List<Group> groups = new ArrayList<>();
+    /** The latest loss of each node. */
+    private final Map<String, Group> losses = new HashMap<>();
+    /** What has stopped or ordered each service that is not at rest yet. */
+    private final Map<String, Group> services = new HashMap<>();
+    /** The latest command of each node, with its event. */
+    private final Map<String, Command> commands = new HashMap<>();
+    private Optional<Group> latestLoss = Optional.empty();
+    private Optional<Group> walk = Optional.empty();
+    /** The group of the latest cause. */
+    private Optional<Group> current = Optional.empty();
+    /** The event that is being placed. */
+    private HistoryEvent now;
+
+    private record Command(Group group, long atMillis) {}
+
+    private Grouping(List<HistoryEvent> events) {
+        this.events = events;
+    }
+
+    /** The incidents of events that are sorted by time. */
+    static List<Incident> of(List<HistoryEvent> events) {
+        var grouping = new Grouping(events);
+        for (var one : events) {
+            grouping.now = one;
+            var group = grouping.place();
+            group.add(one);
+            grouping.groups.add(group);
+        }
+        return grouping.incidents();
+    }
+
+    private List<Incident> incidents() {
+        var members = new LinkedHashMap<Group, List<HistoryEvent>>();
+        for (int at = 0; at < events.size(); at++) {
+            members.computeIfAbsent(groups.get(at), _ -> new ArrayList<>()).add(events.get(at));
+        }
+        var outages = Outages.of(events, groups, members);
+        return members.entrySet().stream().map(one ->
+                one.getKey().toIncident(one.getValue(), outages.getOrDefault(one.getKey(), List.of()))).toList();
+    }
+
+    private Group place() {
+        return switch (now.event()) {
+            case ClusterEvent.NodeLost lost -> lost(lost);
+            case ClusterEvent.NodeJoined(var node, _) -> returned(List.of(node)).orElseGet(this::membership);
+            case ClusterEvent.QuorumChanged quorum -> returned(quorum.quorate() ? quorum.members() : List.of())
+                    .or(this::ofMissingSeers).or(() -> latestLoss.filter(loss -> isWithin(loss, TOGETHER)))
+                    .orElseGet(this::membership);
+            case ClusterEvent.DaemonStarted _, ClusterEvent.NodeLeft _ -> ofMissingSeers()
+                    .or(() -> Optional.ofNullable(losses.get(seer())).filter(loss -> current.equals(Optional.of(loss))
+                            && now.event() instanceof ClusterEvent.DaemonStarted && isWithin(loss, QUIET)))
+                    .orElseGet(this::membership);
+            case ClusterEvent.NodeFenced fenced -> missing(fenced.node())
+                    .or(() -> Optional.ofNullable(losses.get(fenced.node())).filter(loss -> isWithin(loss, TOGETHER)))
+                    .orElseGet(this::untied);
+            case ClusterEvent.NodeSuspected _, ClusterEvent.PowerAsked _, ClusterEvent.FenceTried _,
+                    ClusterEvent.GaveUp _ -> endangered(now).flatMap(this::missing).or(this::ofMissingSeers)
+                    .orElseGet(this::sign);
+            case ServiceChanged change -> service(change);
+            case ClusterEvent.ConfigChanged change -> update(change);
+            case Ordered order -> endangered(now).flatMap(this::missing).orElseGet(() -> order(order));
+            case ClusterEvent.CommandGiven _ -> command();
+            case WalkChanged change -> walk(change);
+        };
+    }
+
+    private Group lost(ClusterEvent.NodeLost lost) {
+        var group = ofMissingSeers().or(() -> latestLoss.filter(loss -> loss.takesLoss(now.atMillis(), TOGETHER)))
+                .orElseGet(() -> new Group(Kind.NODE_LOST, "node-lost-" + lost.node() + "-" + lost.epoch(), List.of()));
+        losses.put(lost.node(), group);
+        latestLoss = Optional.of(group);
+        current = latestLoss;
+        claimSigns(lost.node(), group);
+        return group;
+    }
+
+    /** Moves what has led to a loss into its incident: the signs, the order, or the stop that failed. */
+    private void claimSigns(String node, Group loss) {
+        for (int at = groups.size() - 1; at >= 0 && now.atMillis() - events.get(at).atMillis() <= LEAD; at--) {
+            var earlier = events.get(at);
+            var group = groups.get(at);
+            if (earlier.event() instanceof ClusterEvent.NodeJoined(var joined, _) && joined.equals(node)) {
+                return;
+            }
+            if (!group.is(Kind.NODE_LOST) && endangered(earlier).equals(Optional.of(node))) {
+                groups.set(at, loss);
+                if (group.is(Kind.ORDER) && earlier.event() instanceof Ordered || group.is(Kind.SERVICE_FAILED)) {
+                    Collections.replaceAll(groups, group, loss);
+                    services.replaceAll((_, one) -> one == group ? loss : one);
+                    commands.values().removeIf(command -> command.group() == group);
+                }
+            }
+        }
+    }
+
+    /** The node whose loss an event may lead to, or deals with. */
+    private static Optional<String> endangered(HistoryEvent one) {
+        return switch (one.event()) {
+            case ClusterEvent.NodeSuspected sign -> Optional.of(sign.node());
+            case ClusterEvent.PowerAsked asked -> Optional.of(asked.node());
+            case ClusterEvent.FenceTried tried -> Optional.of(tried.node());
+            case ClusterEvent.GaveUp _ -> Optional.of(one.nodes().getFirst());
+            case ServiceChanged change when change.step() == Step.STOP_FAILED -> Optional.of(change.node());
+            case Ordered order when List.of(Ordered.Verb.KILL, Ordered.Verb.FENCE, Ordered.Verb.CONFIRM_OFF)
+                    .contains(order.verb()) -> Optional.of(order.subject());
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<Group> missing(String node) {
+        return Optional.ofNullable(losses.get(node)).filter(loss -> loss.misses(node));
+    }
+
+    /** The loss of the nodes that have recorded this event, if all of them are lost. */
+    private Optional<Group> ofMissingSeers() {
+        return missing(seer()).filter(loss -> now.nodes().stream().allMatch(loss::misses));
+    }
+
+    private Optional<Group> returned(List<String> members) {
+        var loss = members.stream().flatMap(node -> missing(node).stream()).findFirst();
+        members.forEach(node -> missing(node).ifPresent(one -> one.returned(node)));
+        if (loss.isPresent()) {
+            current = loss;
+        }
+        return loss;
+    }
+
+    private Group service(ServiceChanged change) {
+        var tied = Optional.ofNullable(services.get(change.service()))
+                .filter(group -> isWithin(group, group.isFault() ? ABANDONED : QUIET));
+        Group group;
+        if (change.step() == Step.LOST) {
+            group = Optional.ofNullable(losses.get(change.node())).orElseGet(this::untied);
+        } else if (change.step().isFailure()) {
+            group = tied.filter(Group::isFault).orElseGet(() -> begin(Kind.SERVICE_FAILED,
+                    change.service() + "-" + now.atMillis() / DAY + "-" + change.version(), change.service()));
+        } else {
+            group = ofMissingSeers().or(() -> tied).orElseGet(this::untied);
+        }
+        if (change.instance() || change.step() == Step.PART_FAILED) {
+            return group;
+        }
+        if (List.of(Step.STARTED, Step.DISABLED, Step.FROZEN, Step.THAWED).contains(change.step())) {
+            services.remove(change.service());
+        } else {
+            services.put(change.service(), group);
+        }
+        return group;
+    }
+
+    private Group order(Ordered order) {
+        var group = openWalk().or(() -> commandOf(seer(), TOGETHER))
+                .orElseGet(() -> begin(Kind.ORDER, Long.toString(now.atMillis()), order.subject()));
+        if (group.is(Kind.ORDER) && group.subjects().isEmpty() && !order.subject().isEmpty()) {
+            group.isAbout(order.subject());
+        }
+        services.put(order.subject(), group);
+        current = Optional.of(group);
+        return group;
+    }
+
+    private Group command() {
+        var group = openWalk().orElseGet(() -> begin(Kind.ORDER, Long.toString(now.atMillis()), ""));
+        commands.put(seer(), new Command(group, now.atMillis()));
+        return group;
+    }
+
+    private Optional<Group> commandOf(String node, long withinMillis) {
+        return Optional.ofNullable(commands.get(node)).filter(one -> now.atMillis() - one.atMillis() <= withinMillis)
+                .map(Command::group);
+    }
+
+    private Group update(ClusterEvent.ConfigChanged change) {
+        String version = Integer.toString(change.version());
+        return ofMissingSeers().or(this::openWalk).or(() -> commandOf(change.node(), TOGETHER)
+                .filter(group -> group.is(Kind.ORDER)).map(group -> turn(group, Kind.UPDATE, version, "")))
+                .orElseGet(() -> begin(Kind.UPDATE, version + "-" + now.atMillis() / DAY, ""));
+    }
+
+    private Group walk(WalkChanged change) {
+        String id = Long.toString(now.atMillis());
+        var group = openWalk().filter(_ -> change.stage() != WalkChanged.Stage.BEGAN)
+                .or(() -> commandOf(seer(), TOGETHER).filter(one -> one.is(Kind.ORDER))
+                        .map(one -> turn(one, Kind.WALK, id, change.walk())))
+                .orElseGet(() -> begin(Kind.WALK, id, change.walk()));
+        walk = Optional.of(group)
+                .filter(_ -> change.stage() == WalkChanged.Stage.BEGAN || change.stage() == WalkChanged.Stage.STEP);
+        return group;
+    }
+
+    private Optional<Group> openWalk() {
+        return walk.filter(group -> isWithin(group, ABANDONED));
+    }
+
+    private Group membership() {
+        return openWalk().or(() -> current.filter(group -> isWithin(group, QUIET) && group.is(Kind.MEMBERSHIP)
+                        || isWithin(group, TOGETHER) && group.is(Kind.ORDER)))
+                .orElseGet(() -> begin(Kind.MEMBERSHIP, Long.toString(now.atMillis()), ""));
+    }
+
+    /** A sign of a failure says nothing about an earlier fault. A loss that follows claims it. */
+    private Group sign() {
+        return openWalk().or(() -> current.filter(group -> isWithin(group, QUIET) && !group.isFault()))
+                .orElseGet(() -> begin(Kind.OTHER, Long.toString(now.atMillis()), ""));
+    }
+
+    private Group untied() {
+        return current.filter(group -> isWithin(group, QUIET)).or(this::openWalk)
+                .orElseGet(() -> begin(Kind.OTHER, Long.toString(now.atMillis()), ""));
+    }
+
+    private Group begin(Kind kind, String id, String subject) {
+        return turn(new Group(kind, "", List.of()), kind, id, subject);
+    }
+
+    private Group turn(Group group, Kind kind, String id, String subject) {
+        group.becomes(kind, EventKinds.nameOf(kind) + "-" + id, subject.isEmpty() ? List.of() : List.of(subject));
+        current = Optional.of(group);
+        return group;
+    }
+
+    private boolean isWithin(Group group, long millis) {
+        return now.atMillis() - group.lastMillis() <= millis;
+    }
+
+    private String seer() {
+        return now.nodes().getFirst();
+    }
+}

@@ -1,0 +1,84 @@
+package org.quorate.event.incident;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.event.ClusterEvent.NodeLost;
+import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.event.ClusterEvent.ServiceChanged;
+
+/** Finds the services' outages in a history. Each belongs to the incident in which it has begun. */
+final class Outages {
+    private final Map<Group, List<HistoryEvent>> members;
+    private final Map<Group, List<Outage>> found = new HashMap<>();
+    /** The outages that have no end yet, by service. */
+    private final Map<String, Begun> open = new LinkedHashMap<>();
+    /** When each lost node of an incident was last heard. */
+    private final Map<Group, Map<String, Long>> lastHeard = new HashMap<>();
+
+    private record Begun(Group group, String from, long atMillis) {}
+
+    private Outages(Map<Group, List<HistoryEvent>> members) {
+        this.members = members;
+    }
+
+    /**
+     * The outages of each group.
+     *
+     * @param groups  the group of each event
+     * @param members the events of each group
+     */
+    static Map<Group, List<Outage>> of(List<HistoryEvent> events, List<Group> groups,
+            Map<Group, List<HistoryEvent>> members) {
+        var outages = new Outages(members);
+        for (int at = 0; at < events.size(); at++) {
+            if (events.get(at).event() instanceof ServiceChanged change && !change.instance()) {
+                outages.follow(change, events.get(at).atMillis(), groups.get(at));
+            }
+        }
+        List.copyOf(outages.open.keySet()).forEach(service -> outages.end(service, "", 0));
+        return outages.found;
+    }
+
+    private void follow(ServiceChanged change, long atMillis, Group group) {
+        switch (change.step()) {
+            case STOPPING, FAILED, STOP_FAILED ->
+                    open.putIfAbsent(change.service(), new Begun(group, change.node(), atMillis));
+            case LOST -> {
+                // The loser of a fence race has also recorded the loss of the winner's services, which ran on.
+                if (!group.is(Incident.Kind.NODE_LOST) || group.subjects().contains(change.node())) {
+                    long heard = lastHeard.computeIfAbsent(group, this::lastHeard)
+                            .getOrDefault(change.node(), atMillis);
+                    open.merge(change.service(), new Begun(group, change.node(), heard),
+                            (earlier, _) -> new Begun(group, earlier.from(), Math.min(earlier.atMillis(), heard)));
+                }
+            }
+            case STARTED -> end(change.service(), change.node(), atMillis);
+            case STARTING, STOPPED, DISABLED, START_FAILED, PART_FAILED, FROZEN, THAWED -> {
+                // None of these ends a service that runs.
+            }
+        }
+    }
+
+    private Map<String, Long> lastHeard(Group group) {
+        var heard = new HashMap<String, Long>();
+        for (var one : members.get(group)) {
+            if (one.event() instanceof NodeSuspected sign && sign.silentMillis() > 0) {
+                heard.merge(sign.node(), one.atMillis() - sign.silentMillis(), Math::min);
+            } else if (one.event() instanceof NodeLost lost) {
+                heard.merge(lost.node(), one.atMillis(), Math::min);
+            }
+        }
+        return heard;
+    }
+
+    private void end(String service, String to, long atMillis) {
+        var begun = open.remove(service);
+        if (begun != null) {
+            found.computeIfAbsent(begun.group(), _ -> new ArrayList<>())
+                    .add(new Outage(service, begun.from(), to, begun.atMillis(), atMillis));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package org.quorate.event.read;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.event.incident.History;
+import org.quorate.event.incident.Incident;
+import org.quorate.system.Paths;
+import org.quorate.wire.FrameClient;
+import org.quorate.wire.Hello;
+import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.server.StatusSocket;
+
+/**
+ * Gets the cluster's history from this node's ccsd, which asks the other nodes. Any user may ask; ccsd withholds from
+ * all but root what agents have said and who has given orders.
+ *
+ * @param program who asks
+ */
+public record HistoryReader(Paths paths, String program) {
+    /** How long the nodes get for their records, unless the caller has a limit of its own. */
+    public static final Duration LIMIT = Duration.ofSeconds(5);
+    /** How far {@link #latestFault} looks back. */
+    public static final Duration RECENT = Duration.ofDays(7);
+
+    /**
+     * The events since a wall-clock time. A node that does not answer is named in {@link History#sources}.
+     *
+     * @throws IOException if the local ccsd does not answer, or is of a release without a record
+     */
+    public History since(long sinceMillis) throws IOException {
+        return since(sinceMillis, LIMIT);
+    }
+
+    /** The same with a time limit for the nodes. */
+    public History since(long sinceMillis, Duration limit) throws IOException {
+        return ask(new InternalRequest.EventsQuery(System.currentTimeMillis() - sinceMillis, limit.toMillis(), false),
+                limit.plus(LIMIT));
+    }
+
+    /**
+     * The latest loss of a node or failure of a service, by the latest events of a few members. It is empty if there is
+     * none, and also if ccsd gives no answer. The limit holds for ccsd's greeting, and again for its answer.
+     */
+    public Optional<Incident> latestFault(Duration limit) {
+        try {
+            return ask(new InternalRequest.EventsQuery(RECENT.toMillis(), limit.toMillis() / 2, true), limit)
+                    .latestFault();
+        } catch (IOException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    private History ask(InternalRequest.EventsQuery query, Duration limit) throws IOException {
+        try (var client = FrameClient.local(StatusSocket.of(paths, "ccsd"), InternalProtocol.MESSAGES,
+                Hello.of(program), FrameClient.Listener.none(), limit)) {
+            return History.of(((InternalReply.Events) client.call(query, limit)).nodes());
+        } catch (RefusedException refused) {
+            throw new IOException(refused.refused().line(), refused);
+        }
+    }
+}
