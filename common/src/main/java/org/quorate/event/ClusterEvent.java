@@ -82,7 +82,41 @@ public sealed interface ClusterEvent {
             /** It was told to end its cmand. */
             KILLED,
             /** It could not stop a service, and asks to be fenced. */
-            STOP_FAILED
+            STOP_FAILED,
+            /** It has stopped writing to the quorum disk. */
+            EVICTED
+        }
+    }
+
+    /** The recording node has connected to the ccsd of a member that had fallen silent. The time is that of the try. */
+    record HostProbed(String node, Answer answer) implements ClusterEvent {
+        /** What came back. */
+        public enum Answer {
+            NONE,
+            /** Its kernel or a firewall has refused the connection. */
+            REFUSED,
+            /** Its kernel has accepted the connection, but ccsd has not reacted. */
+            KERNEL_ONLY,
+            CCSD
+        }
+    }
+
+    /**
+     * The recording node has noticed something about itself. What it finds after a boot has the time at which it
+     * happened.
+     *
+     * @param amount   in the unit that the trace names; a length of time ends at the time of the event
+     * @param lasting  whether it was not over yet
+     * @param subjects the nodes, the interface or the daemon that the trace names
+     */
+    record Noticed(Trace trace, long amount, boolean lasting, List<String> subjects, String detail) implements Relayed {
+        public Noticed {
+            subjects = List.copyOf(subjects);
+        }
+
+        /** Something without a length. */
+        public static Noticed of(Trace trace, String detail) {
+            return new Noticed(trace, 0, false, List.of(), detail);
         }
     }
 
@@ -97,7 +131,7 @@ public sealed interface ClusterEvent {
     enum Power { ON, OFF, UNKNOWN }
 
     /** fenced has asked the first fence method of a silent or lost node for its state, without switching. */
-    record PowerAsked(String node, Power power) implements Relayed {}
+    record PowerAsked(String node, Power power, DeviceKind kind) implements Relayed {}
 
     /**
      * The recording node has run a fence method to its end.
@@ -107,8 +141,8 @@ public sealed interface ClusterEvent {
      * @param ordered whether a command such as {@code fence_node} ran the method, and not fenced
      * @param error   why it failed, in the agent's words
      */
-    record FenceTried(String node, int level, String method, List<String> devices, Power before, boolean success,
-            long tookMillis, boolean ordered, String error) implements Relayed {
+    record FenceTried(String node, int level, String method, List<String> devices, DeviceKind kind, Power before,
+            boolean success, long tookMillis, boolean ordered, String error) implements Relayed {
         public FenceTried {
             devices = List.copyOf(devices);
         }

@@ -16,6 +16,8 @@ public final class EventKinds {
             Map.entry(ClusterEvent.NodeLeft.class, "node-left"),
             Map.entry(ClusterEvent.NodeLost.class, "node-lost"),
             Map.entry(ClusterEvent.NodeSuspected.class, "node-suspected"),
+            Map.entry(ClusterEvent.HostProbed.class, "host-probed"),
+            Map.entry(ClusterEvent.Noticed.class, "noticed"),
             Map.entry(ClusterEvent.QuorumChanged.class, "quorum-changed"),
             Map.entry(ClusterEvent.PowerAsked.class, "power-asked"),
             Map.entry(ClusterEvent.FenceTried.class, "fence-tried"),

@@ -22,11 +22,18 @@ public final class EventText {
             case ClusterEvent.NodeLeft(var node, _) -> node + " left";
             case ClusterEvent.NodeLost(var node, _, _) -> node + " was lost";
             case NodeSuspected sign -> sign(sign);
+            case ClusterEvent.HostProbed(var node, var answer) -> switch (answer) {
+                case NONE -> node + " is silent, and its kernel does not answer";
+                case REFUSED -> node + " is silent, and refuses connections";
+                case KERNEL_ONLY -> node + " is silent; its kernel answers, but its programs do not";
+                case CCSD -> node + " is silent, but its ccsd answers";
+            };
+            case ClusterEvent.Noticed noticed -> TraceText.of(noticed) + after(": ", noticed.detail());
             case ClusterEvent.QuorumChanged(var quorate, var votes, var quorum, var members, _) ->
                     (quorate ? "quorate" : "not quorate") + " with " + votes + (votes == 1 ? " vote, " : " votes, ")
                             + quorum + " needed; " + (members.size() > 5 ? members.size() + " members"
                             : "members: " + String.join(", ", members));
-            case ClusterEvent.PowerAsked(var node, var power) -> "the fence device of " + node
+            case ClusterEvent.PowerAsked(var node, var power, _) -> "the fence device of " + node
                     + (power == Power.UNKNOWN ? " gave no answer" : " said that it is " + EventKinds.nameOf(power));
             case FenceTried tried -> attempt(tried);
             case NodeFenced fenced -> fencing(fenced);
@@ -61,6 +68,7 @@ public final class EventText {
             case COMPLAINT -> sign.node() + " is to be removed";
             case KILLED -> sign.node() + " was told to end its cmand";
             case STOP_FAILED -> sign.node() + " could not stop a service, and is to be fenced";
+            case EVICTED -> sign.node() + " has stopped writing to the quorum disk, and is evicted";
         } + after(": ", sign.detail());
     }
 

@@ -54,12 +54,14 @@ public final class Withheld {
         return switch (event) {
             case ClusterEvent.DaemonStarted _, ClusterEvent.NodeJoined _, ClusterEvent.NodeLeft _,
                     ClusterEvent.NodeLost _, ClusterEvent.QuorumChanged _, ClusterEvent.PowerAsked _,
-                    ClusterEvent.NodeFenced _ -> event;
+                    ClusterEvent.NodeFenced _, ClusterEvent.HostProbed _ -> event;
+            case ClusterEvent.Noticed one -> new ClusterEvent.Noticed(one.trace(), one.amount(), one.lasting(),
+                    one.subjects(), text(one.detail()));
             case ClusterEvent.GaveUp one -> new ClusterEvent.GaveUp(one.daemon(), one.ground(), text(one.why()));
             case ClusterEvent.NodeSuspected one ->
                     new ClusterEvent.NodeSuspected(one.node(), one.sign(), one.silentMillis(), text(one.detail()));
             case ClusterEvent.FenceTried one -> new ClusterEvent.FenceTried(one.node(), one.level(), "", List.of(),
-                    one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()));
+                    one.kind(), one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()));
             case ClusterEvent.ServiceChanged one -> new ClusterEvent.ServiceChanged(one.service(), one.step(),
                     one.node(), one.instance(), one.version(), text(one.why()));
             case ClusterEvent.ConfigChanged one -> new ClusterEvent.ConfigChanged(one.version(), one.node(), "", "");

@@ -90,8 +90,8 @@ final class Grouping {
                     .or(() -> Optional.ofNullable(losses.get(fenced.node())).filter(loss -> isWithin(loss, TOGETHER)))
                     .orElseGet(this::untied);
             case ClusterEvent.NodeSuspected _, ClusterEvent.PowerAsked _, ClusterEvent.FenceTried _,
-                    ClusterEvent.GaveUp _ -> endangered(now).flatMap(this::missing).or(this::ofMissingSeers)
-                    .orElseGet(this::sign);
+                    ClusterEvent.HostProbed _, ClusterEvent.Noticed _, ClusterEvent.GaveUp _ ->
+                    endangered(now).flatMap(this::missing).or(this::ofMissingSeers).orElseGet(this::sign);
             case ServiceChanged change -> service(change);
             case ClusterEvent.ConfigChanged change -> update(change);
             case Ordered order -> endangered(now).flatMap(this::missing).orElseGet(() -> order(order));
@@ -135,7 +135,8 @@ final class Grouping {
             case ClusterEvent.NodeSuspected sign -> Optional.of(sign.node());
             case ClusterEvent.PowerAsked asked -> Optional.of(asked.node());
             case ClusterEvent.FenceTried tried -> Optional.of(tried.node());
-            case ClusterEvent.GaveUp _ -> Optional.of(one.nodes().getFirst());
+            case ClusterEvent.HostProbed probed -> Optional.of(probed.node());
+            case ClusterEvent.GaveUp _, ClusterEvent.Noticed _ -> Optional.of(one.nodes().getFirst());
             case ServiceChanged change when change.step() == Step.STOP_FAILED -> Optional.of(change.node());
             case Ordered order when List.of(Ordered.Verb.KILL, Ordered.Verb.FENCE, Ordered.Verb.CONFIRM_OFF)
                     .contains(order.verb()) -> Optional.of(order.subject());

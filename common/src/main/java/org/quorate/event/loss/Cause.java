@@ -1,0 +1,33 @@
+package org.quorate.event.loss;
+
+import org.quorate.event.EventKinds;
+
+/** Why a node was lost. Scripts rely on these values and their words. */
+public enum Cause {
+    POWER_LOST("lost its power"),
+    /** It stood still, and left no other trace. */
+    PAUSED("stood still"),
+    CUT_OFF("was cut off from the network"),
+    KERNEL_FAILED("had a kernel failure"),
+    DAEMON_FAILED("had a cluster daemon fail"),
+    STORAGE_LOST("lost its storage"),
+    STOP_FAILED("could not stop a service"),
+    ORDERED("was taken out by an order"),
+    UNKNOWN("was lost");
+
+    private final String phrase;
+
+    Cause(String phrase) {
+        this.phrase = phrase;
+    }
+
+    /** Such as {@code power-lost}. */
+    public String word() {
+        return EventKinds.nameOf(this);
+    }
+
+    /** The words after the node's name in a sentence, such as {@code lost its power}. */
+    public String phrase() {
+        return phrase;
+    }
+}
