@@ -84,7 +84,8 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var causes = findings.causes();
         causes.replaceAll((_, cause) -> scrub.apply(cause));
         var known = resources.services().ready() ? services : List.<ClusterStatus.Service>of();
-        var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known, listeningDevices());
+        var members = new MemberFindings(reports(), ofMembers(), epoch.names(), known, listeningDevices(),
+                knownAlive());
         var orders = new OrderProblems(facts.orders(),
                 all.stream().collect(Collectors.toMap(ClusterStatus.Node::id, node -> node, (first, _) -> first)));
         var silences = silent.stream().map(one ->
@@ -152,6 +153,13 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         reports().stream().flatMap(report -> report.fencing().checks().stream())
                 .forEach(failed -> latest.remove(List.of(failed.node(), failed.device())));
         return List.copyOf(latest.values());
+    }
+
+    /** This node, and the members whose heartbeats arrive while a daemon is silent, or which have no ccsd to ask. */
+    private List<String> knownAlive() {
+        return Stream.of(Stream.of(cman.nodeName()), silent.stream().map(one -> one.node().name()),
+                cman.present().members().stream().filter(one -> !one.isIn("ccs")).map(one -> one.name().name()))
+                .flatMap(some -> some).toList();
     }
 
     private List<String> listeningDevices() {

@@ -76,8 +76,10 @@ record Findings(DaemonAnswers answers, long nowMs) {
     private Stream<HealthProblem> pastFailures() {
         var states = answers.resources().services().services().stream()
                 .collect(Collectors.toMap(ServiceRecord::name, ServiceRecord::state));
-        var unrecovered = answers.resources().instances().instances().stream()
-                .filter(one -> one.is(InstanceState.FAILED)).map(Instance::service).collect(Collectors.toSet());
+        var unrecovered = Stream.concat(answers.resources().instances().instances().stream()
+                        .filter(one -> one.is(InstanceState.FAILED)).map(Instance::service),
+                answers.resources().services().services().stream().filter(ServiceRecord::partial)
+                        .map(ServiceRecord::name)).collect(Collectors.toSet());
         return answers.facts().failures().stream()
                 .filter(one -> states.get(one.service()) == (one.givenUp() ? ServiceState.DISABLED
                         : ServiceState.STARTED))

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -34,6 +35,17 @@ public record Health(List<HealthProblem> problems) {
     /** The same after a demand for status checks that not all services have passed, if there is such a reason. */
     public Health notPassed(Optional<String> why) {
         return ranked(Stream.concat(problems.stream(), why.map(ProblemKind.NOT_PASSED.ofCluster()::because).stream()));
+    }
+
+    /** The same on a machine that is no member, and knows why. */
+    public Health outside(Absence why) {
+        return new Health(problems.stream().map(why::explain).toList());
+    }
+
+    /** The same for an observer who knows that these nodes have been fenced, and have not been back since. */
+    public Health afterFencing(Set<String> nodes) {
+        return new Health(problems.stream().map(one -> one.is(ProblemKind.NODE_ABSENT) && nodes.contains(one.subject())
+                ? one.advised(Remedy.SWITCH_ON) : one).toList());
     }
 
     private static Health ranked(Stream<HealthProblem> found) {

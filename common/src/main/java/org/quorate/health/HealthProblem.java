@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.config.AcceptedWarning;
+import org.quorate.wording.Prose;
 
 /**
  * One thing that is wrong. Kind and severity are text, so that luci can show those of a newer ricci.
@@ -60,8 +61,19 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     HealthProblem advised(Remedy better, String... more) {
         var all = Stream.concat(names.stream(), Stream.of(more)).toList();
         String text = better.filled(all);
-        return new HealthProblem(kind, severity, subject, names, title, cause, text, sinceMs, seenBy, better.text(),
-                List.of(more), acceptedUntilMs, acceptedReason, better.command(all));
+        return new HealthProblem(kind, severity, subject, names, better.title(all).orElse(title), cause, text, sinceMs,
+                seenBy, better.text(), List.of(more), acceptedUntilMs, acceptedReason, better.command(all));
+    }
+
+    /** Whether it has this remedy in place of the usual one. */
+    public boolean isAdvised(Remedy one) {
+        return one.text().equals(advice);
+    }
+
+    /** The remedy with its commands marked. */
+    public Prose markedRemedy() {
+        var all = Stream.concat(names.stream(), related.stream()).toList();
+        return Remedy.patternOf(this).map(pattern -> Prose.of(pattern, all)).orElseGet(() -> Prose.plain(remedy));
     }
 
     /** This problem, made a notice if it is one of these accepted warnings. */
@@ -99,6 +111,11 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     /** The device of a {@link ProblemKind#FENCE_DEVICE_UNTESTABLE}. */
     public String device() {
         return namesOf(ProblemKind.FENCE_DEVICE_UNTESTABLE).getFirst();
+    }
+
+    /** Whether it says that this daemon of that node is missing or silent. */
+    public boolean isOfDaemon(String daemon, String node) {
+        return is(ProblemKind.DAEMON_MISSING, ProblemKind.DAEMON_HANGS) && names.equals(List.of(node, daemon));
     }
 
     /** The settings that an {@link ProblemKind#INSTANCE_IMPAIRED} is about; may be empty. */

@@ -20,9 +20,10 @@ import org.quorate.wire.internal.MissingUnfence;
  * The problems that members report of themselves. A member may have several reports, each with a part.
  *
  * @param listeningDevices the fence devices that only wait for a crash kernel, which no fencing could test either
+ * @param knownAlive the members whose ccsd may be silent although they run
  */
 record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, List<NodeName> members,
-        List<ClusterStatus.Service> services, List<String> listeningDevices) {
+        List<ClusterStatus.Service> services, List<String> listeningDevices, List<String> knownAlive) {
     Stream<HealthProblem> all() {
         return Stream.of(unchecked(), releases(), untestable(), headStarts(), platforms(), essentials(),
                 probes.stream().flatMap(this::obstacles),
@@ -131,9 +132,13 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
                 .ofNode(member.node()).because(String.join(". ", member.platform())).seenBy(member.node()));
     }
 
+    /** Every answer of a ccsd names its release, so a report without one stands for no answer at all. */
     private Stream<HealthProblem> unchecked() {
-        return reports.stream().filter(report -> !report.unchecked().isEmpty())
-                .map(report -> ProblemKind.UNCHECKED.ofNode(report.node()).because(report.unchecked()));
+        return reports.stream().filter(report -> !report.unchecked().isEmpty()).map(report -> {
+            var problem = ProblemKind.UNCHECKED.ofNode(report.node());
+            return report.release().isEmpty() && !knownAlive.contains(report.node())
+                    ? problem.advised(Remedy.AWAIT_ANSWER) : problem.because(report.unchecked());
+        });
     }
 
     private Stream<HealthProblem> releases() {

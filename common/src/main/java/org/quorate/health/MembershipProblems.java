@@ -17,13 +17,12 @@ record MembershipProblems(Survey survey) {
         unasked.addAll(survey.best().evidence().configured());
         survey.answers().values().forEach(view -> unasked.addAll(view.evidence().configured()));
         unasked.removeAll(survey.answers().keySet());
+        String obstacle = survey.best().evidence().causeOf("");
         if (unasked.isEmpty() && !survey.answers().isEmpty()) {
-            return ProblemKind.STOPPED.ofCluster();
+            return ProblemKind.STOPPED.ofCluster().because(survey.remote() ? "" : obstacle);
         }
-        String refusal = survey.best().evidence().causeOf("");
-        String local = refusal.isEmpty() ? "this node is not a member of a running cluster" : refusal;
         return ProblemKind.NO_MEMBER.ofCluster(unasked.isEmpty() ? "the other nodes" : String.join(", ", unasked))
-                .because(survey.remote() ? whySilent(unasked) : local);
+                .because(survey.remote() ? whySilent(unasked) : obstacle);
     }
 
     Stream<HealthProblem> withoutQuorum() {

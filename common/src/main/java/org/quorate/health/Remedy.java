@@ -3,50 +3,80 @@ package org.quorate.health;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Prose;
 
-/** The remedies that replace the usual one of a {@link ProblemKind} where the cluster's state calls for them. */
+/**
+ * The remedies that replace the usual one of a {@link ProblemKind} where the cluster's state calls for them. Some also
+ * have a more exact title. The kind stays, since monitoring and scripts rely on it.
+ */
 public enum Remedy {
     AWAIT_DEPENDENCY("It starts by itself once {1} runs. Repair {1} first."),
-    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Run quorate service start {1}, and it starts by itself.",
+    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Run `quorate service start {1}`, and it starts by itself.",
             "service start {1}"),
     AWAIT_FENCING("It starts by itself once the failed node is fenced."),
-    AWAIT_NODE("No member may run it now. It starts by itself once one may; quorate service why {0} says what rules"
+    AWAIT_NODE("No member may run it now. It starts by itself once one may; `quorate service why {0}` says what rules"
             + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
             + " itself."),
-    UNLOCK("Starts are locked. Run quorate service unlock, and it starts by itself.", "service unlock"),
-    UNFREEZE("It is paused, so nothing starts it. Run quorate service resume {0}.", "service resume {0}"),
-    RESUME_NODE("It is left alone while {1} is paused. When the work is done, run quorate resume {1}.", "resume {1}"),
-    RESUME_FENCED("{1} was paused, and has been fenced since. Run quorate resume {1} to release its services.",
+    UNLOCK("Starts are locked. Run `quorate service unlock`, and it starts by itself.", "service unlock"),
+    UNFREEZE("It is paused, so nothing starts it. Run `quorate service resume {0}`.", "service resume {0}"),
+    RESUME_NODE("It is left alone while {1} is paused. When the work is done, run `quorate resume {1}`.", "resume {1}"),
+    RESUME_FENCED("{1} was paused, and has been fenced since. Run `quorate resume {1}` to release its services.",
             "resume {1}"),
-    RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run quorate start {1} and quorate"
-            + " resume {1}, or make sure that it is off and run quorate resume {1} --off."),
-    REPEAT_STOP("Its stop has failed: remove the cause, then run quorate service stop {0}. If that keeps failing,"
-            + " stop it by hand on {1}, and confirm that (quorate service stop {0} --stopped).", "service stop {0}"),
-    AWAIT_END_OF_BAN("The ban ends at {2}. quorate service clear {0} {1} lifts it sooner.", "service clear {0} {1}"),
+    RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run `quorate start {1}` and `quorate"
+            + " resume {1}`, or make sure that it is off and run `quorate resume {1} --off`."),
+    REPEAT_STOP("Its stop has failed: remove the cause, then run `quorate service stop {0}`. If that keeps failing,"
+            + " stop it by hand on {1}, and confirm that (`quorate service stop {0} --stopped`).", "service stop {0}"),
+    AWAIT_END_OF_BAN("The ban ends at {2}. `quorate service clear {0} {1}` lifts it sooner.", "service clear {0} {1}"),
     STOP_OR_ADOPT("Stop or demote it on {1}, or start or resume the service, which adopts it there if only {1} runs it"
             + " and its rules allow that." + Remedy.OVERRULING),
     STOP_IF_COPY("Only its name is known to match, so a start goes to {1} if it can; if it is a copy, stop it there."
             + Remedy.OVERRULING),
-    CLEAR_ABSENT("The service starts on no other node meanwhile. Run quorate start {1}, or make sure that it has"
-            + " stopped there and run quorate service clear {0}."),
+    CLEAR_ABSENT("The service starts on no other node meanwhile. Run `quorate start {1}`, or make sure that it has"
+            + " stopped there and run `quorate service clear {0}`."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
-            + " watchdog.");
+            + " watchdog."),
+    AWAIT_ANSWER("{0} does not answer",
+            "It may have failed; the cluster decides that by itself, within the token timeout. If this lasts,"
+                    + " check its ccsd and its network; on a busy machine, run `quorate check -t 10`.", ""),
+    SWITCH_ON("{0} was lost, and is not back yet",
+            "Unless it is rebooting, make sure that it can reach every running node, and switch it on; if it is up,"
+                    + " run `quorate start {0}`. If it is suspended, boot it afresh; never resume it.", ""),
+    SET_UP("This machine has no cluster",
+            "`quorate setup` creates one. To join one that exists, run `quorate node add` on one of its members.", ""),
+    COPY_KEY("The cluster software cannot start, because the cluster key is missing",
+            "Copy /etc/cluster/authkey from another node, or run `ccs_tool genkey` if no node has one. Then run"
+                    + " `quorate start`.", ""),
+    CORRECT_FILE("The cluster software cannot start, because cluster.conf has errors",
+            "`ccs_config_validate` lists them. Correct them, then run `quorate start`.", ""),
+    REMOVE_OBSTACLE("This node could not join the cluster", "Remove the cause, then run `quorate start`."
+            + Remedy.ELSEWHERE, ""),
+    AWAIT_JOIN("This node has not joined the cluster yet", "It joins by itself as soon as it can." + Remedy.ELSEWHERE,
+            ""),
+    EXAMINE_CMAND("The state of the cluster cannot be read on this node",
+            "Look for overload, swapping or a hung disk here." + Remedy.ELSEWHERE, ""),
+    START_NODE("The cluster software is stopped on this node",
+            "Make sure that this node can reach every running node, then run `quorate start`, or `quorate start --all`"
+                    + " if all are stopped." + Remedy.ELSEWHERE, "");
 
     /** The end of each remedy for a probe's finding, which may be wrong. */
-    static final String OVERRULING = " If the finding is wrong, overrule it at the risk of two copies: once by quorate"
-            + " service overrule {0} {1}, or for good by __no_probe_on=\"{1}\" in cluster.conf.";
+    static final String OVERRULING = " If the finding is wrong, overrule it at the risk of two copies: once by `quorate"
+            + " service overrule {0} {1}`, or for good by __no_probe_on=\"{1}\" in cluster.conf.";
+
+    private static final String ELSEWHERE = " Services may be running on {0}; `quorate status` shows them there.";
 
     /** Agents for machines that can be paused, whose watchdog is paused with them. */
     private static final Pattern HYPERVISOR = Pattern.compile(
             "fence_(xvm|virt|xenapi|pve|rhevm|kubevirt|lpar|zvm.*|aws|azure_arm|gce|aliyun|openstack|compute|ibm_.*)");
 
+    private final String title;
     private final String pattern;
     private final String command;
 
@@ -55,6 +85,11 @@ public enum Remedy {
     }
 
     Remedy(String pattern, String command) {
+        this("", pattern, command);
+    }
+
+    Remedy(String title, String pattern, String command) {
+        this.title = title;
         this.pattern = pattern;
         this.command = command;
     }
@@ -65,7 +100,19 @@ public enum Remedy {
     }
 
     String filled(List<String> names) {
-        return ProblemKind.filled(pattern, names);
+        return Prose.filled(pattern, names);
+    }
+
+    /** Empty if the title of the kind stays. */
+    Optional<String> title(List<String> names) {
+        return Optional.of(Prose.filled(title, names)).filter(text -> !text.isEmpty());
+    }
+
+    /** The pattern that a problem's remedy was made from; empty for one of a newer release. */
+    static Optional<String> patternOf(HealthProblem problem) {
+        return Stream.of(values()).filter(problem::isAdvised).map(one -> one.pattern).findFirst()
+                .or(() -> Stream.of(ProblemKind.values()).filter(kind -> kind.text().equals(problem.advice()))
+                        .map(ProblemKind::remedyPattern).findFirst());
     }
 
     List<String> command(List<String> names) {

@@ -59,6 +59,7 @@ class HealthTest {
             warning  | instances primary replica failed                     | instance-failed
             warning  | frozen                                               | service-frozen
             warning  | partial                                              | service-partial
+            warning  | partial, stop on n1 to recover: x                    | service-partial
             warning  | locked                                               | locked
             warning  | n2 silent                                            | unreached
             warning  | n2 without ccs, n3 without fence                     | daemon-missing daemon-missing
@@ -213,6 +214,19 @@ class HealthTest {
         assertThat(ProblemKind.SERVICE_DOWN.ofService("service:--force").command()).endsWith("service:--force");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        n2 mute                 | n2 does not answer
+        n2 unchecked            | It is not known whether n2 could take over
+        n2 mute, silent CCSD    | It is not known whether n2 could take over
+        n2 mute, n2 without ccs | It is not known whether n2 could take over
+        n1 mute                 | It is not known whether n1 could take over
+        """)
+    void callsAMemberSilentUnlessItIsKnownToRun(String facts, String title) {
+        assertThat(new Scene(facts + ", alone").judged().problems().getFirst())
+                .extracting(HealthProblem::kind, HealthProblem::title).containsExactly("unchecked", title);
+    }
+
     @Test
     void aRemedyHasAtMostTwoSentences() {
         assertThat(Stream.concat(Stream.of(ProblemKind.values()).map(kind -> kind.ofCluster("a", "b", "c").remedy()),
@@ -230,7 +244,7 @@ class HealthTest {
     @Test
     void leavesNamesAsTheyAre() {
         assertThat(ProblemKind.SERVICE_BUSY.ofService("service:$1 {1}", "starting").title())
-                .isEqualTo("$1 {1}: starting");
+                .isEqualTo("$1 {1} is starting");
     }
 
     @Test

@@ -175,10 +175,11 @@ final class Scene {
     }
 
     private NodeReadiness readiness(String node) {
-        if (has(node + " unchecked")) {
-            return NodeReadiness.unknown(node, "a mount hangs");
+        if (has(node + " mute")) {
+            return NodeReadiness.unknown(node, "its ccsd does not answer");
         }
-        var report = new NodeReadiness(node, "", has(node + " newer") ? "2" : "1",
+        var report = new NodeReadiness(node, has(node + " unchecked") ? "a mount hangs" : "",
+                has(node + " newer") ? "2" : "1",
                 has(node + " edited") ? "edited" : "", findings(node + " lacks "), findings(node + " boots "),
                 has("alone") ? fencing(node) : FenceReply.Failures.NONE,
                 after(node + " waits for ").map(type -> new RgReply.OverdueCheck(WEB, type, 3)).toList(),

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
 
@@ -46,9 +48,10 @@ class LauncherTest {
                 rgmanager respawn 8m org.quorate.rgmanager.Rgmanager
                 word tool 8m Word
                 clustat tool 8m Clustat
+                quorate tool 8m QuorateMain
                 """);
         sbin = Files.createDirectories(folder.resolve("usr/sbin"));
-        for (String name : List.of("calm", "wild", "rgmanager", "word", "clustat", "stranger")) {
+        for (String name : List.of("calm", "wild", "rgmanager", "word", "clustat", "quorate", "stranger")) {
             Files.createSymbolicLink(sbin.resolve(name), Path.of("../lib/quorate/launch"));
         }
         assertThat(lib.resolve("launch").toFile().setExecutable(true)).isTrue();
@@ -90,14 +93,15 @@ class LauncherTest {
                 .as("Java takes the last one").containsSubsequence("-Xmx8m", "-Xmx1g", "Word");
     }
 
-    @Test
-    void passesTheTerminalSizeToClustatUnlessItsOutputIsPiped() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"clustat, '', Clustat", "quorate, ' < /dev/null', QuorateMain"})
+    void passesTheTerminalSizeUnlessTheOutputIsPiped(String program, String input, String main) throws Exception {
         Needs.programs("script");
         java("25.0.1", "echo \"$@\"");
-        String line = "stty rows 30 cols 132; " + sbin.resolve("clustat");
+        String line = "stty rows 30 cols 132; " + sbin.resolve(program) + input;
 
         assertThat(run(List.of("script", "-qc", line, "/dev/null")).out()).contains("-Dquorate.terminal=30 132 ");
-        assertThat(run(List.of("script", "-qc", line + " | cat", "/dev/null")).out()).contains("Clustat")
+        assertThat(run(List.of("script", "-qc", line + " | cat", "/dev/null")).out()).contains(main)
                 .doesNotContain("quorate.terminal");
     }
 

@@ -35,6 +35,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.health.Absence;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.DaemonAnswers;
 import org.quorate.system.Paths;
@@ -104,8 +105,8 @@ public final class StatusReader implements Closeable {
         if (readable) {
             beginParsing();
         }
-        var status = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
-                .filter(one -> !one.present().members().isEmpty());
+        var answer = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class);
+        var status = answer.filter(one -> !one.present().members().isEmpty());
         var nodes = status.isPresent() ? nodes() : List.<CmanReply.Node>of();
         var exclusions = exclusions(nodes);
         if (cman.hangs() || InternalReply.Exclusions.arePossible(nodes) && cmanInternal.hangs()) {
@@ -117,7 +118,9 @@ public final class StatusReader implements Closeable {
         }
         if (nodes.isEmpty()) {
             return ClusterStatus.stopped(parsed.join().map(file -> List.copyOf(file.nodeNames())).orElse(List.of()),
-                    new WaitNote(paths).read().or(new RefusalNote(paths)::read));
+                    new WaitNote(paths).read().or(new RefusalNote(paths)::read)
+                            .or(() -> answer.map(CmanReply.Status::waitsFor).filter(what -> !what.isEmpty())
+                                    .map(what -> "it waits for " + what)));
         }
         var resources = resources();
         var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanagerInternal
@@ -139,6 +142,28 @@ public final class StatusReader implements Closeable {
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, silent, active.or(() -> onDisk), readiness.latest(),
                 added.in(resources.services(), nowMs), facts).status(nowMs, scrub);
+    }
+
+    /** Whether the members have changed since this status was read. */
+    public boolean isOutdated(ClusterStatus status) throws IOException {
+        return status.member() && cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
+                .filter(now -> now.present().number() != status.quorum().epoch()).isPresent();
+    }
+
+    /** Why this machine is no member, after {@link #read} has found that. */
+    public Absence absence() throws IOException {
+        if (cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class).isPresent()
+                || new WaitNote(paths).read().isPresent()) {
+            return Absence.JOINING;
+        } else if (Files.notExists(paths.clusterConf())) {
+            return Absence.NO_CLUSTER;
+        } else if (Files.notExists(paths.authKey())) {
+            return Absence.NO_KEY;
+        } else if (new RefusalNote(paths).read().isPresent()) {
+            return Absence.REFUSED;
+        }
+        return Files.isReadable(paths.clusterConf()) && !ClusterConfig.read(paths.clusterConf()).errors().isEmpty()
+                ? Absence.BAD_FILE : Absence.STOPPED;
     }
 
     /** The nodes with their links; none without cmand. */

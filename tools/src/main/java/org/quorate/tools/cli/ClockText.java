@@ -41,6 +41,13 @@ public final class ClockText {
         return time.toLocalDate() + " " + timeOfDay(time);
     }
 
+    /** Such as {@code 10:15}, and with the date unless that is today's. */
+    public String brief(long epochSeconds, long nowSeconds) {
+        var time = at(epochSeconds);
+        return (time.toLocalDate().equals(at(nowSeconds).toLocalDate()) ? "" : time.toLocalDate() + " ")
+                + padded("0", time.getHour()) + ":" + padded("0", time.getMinute());
+    }
+
     private LocalDateTime at(long epochSeconds) {
         return LocalDateTime.ofEpochSecond(localSeconds(epochSeconds), 0, ZoneOffset.UTC);
     }

@@ -17,6 +17,10 @@ class QuorateTest {
     void everyAdvisedCommandExists() {
         var advised = Stream.of(OtherVerbs.TABLE.lines().map(line -> line.split(": ", 2)[0]),
                 Stream.of(ProblemKind.values()).map(kind -> String.join(" ", kind.ofCluster("a", "b", "c").command())),
+                Stream.of(ProblemKind.values())
+                        .flatMap(kind -> kind.ofCluster("a", "b", "c").markedRemedy().parts().stream())
+                        .filter(part -> part.command() && part.text().startsWith("quorate "))
+                        .map(part -> part.text().split(" ", 2)[1].replaceFirst("--if-down$", "--if-down a")),
                 Stream.of(Phrase.values()).map(phrase -> Wording.QUORATE.text(phrase.mark("a", "b")))
                         .filter(text -> text.startsWith("quorate ")).map(text -> text.split(" ", 2)[1]));
         var quorate = Quorate.commandLine();

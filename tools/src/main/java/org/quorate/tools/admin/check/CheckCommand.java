@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.whatif.WhatIfOptions;
+import org.quorate.tools.cli.Display;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate check}: the cluster's health as this node sees it, with the exit status of a Nagios plugin. */
-@Command(name = "check", description = "Says whether the cluster is well and would survive a failure.",
+@Command(name = "check", description = "Say whether the cluster is well and would survive a failure.",
         exitCodeOnInvalidInput = HealthReport.UNKNOWN, exitCodeOnExecutionException = HealthReport.UNKNOWN)
 public final class CheckCommand implements Callable<Integer> {
     /** ccsd has a limit of its own for each member. */
@@ -70,7 +71,8 @@ public final class CheckCommand implements Callable<Integer> {
         }
         var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(seconds), System.currentTimeMillis())
                 .without(untested).unprobed(unprobed).notPassed(notPassed);
-        spec.commandLine().getOut().println(json ? report.json() : report.text(verbose));
+        spec.commandLine().getOut().println(json ? report.json() : report.text(verbose,
+                Display.isTerminal() ? Display.ofProcess() : Display.PLAIN));
         spec.commandLine().getOut().flush();
         return report.exitStatus();
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.health.Absence;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
@@ -25,29 +26,34 @@ import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.cli.Display;
+import org.quorate.tools.cli.Table;
 import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Risks;
 import org.quorate.wire.internal.Proof;
 import org.quorate.wire.server.StatusSocket;
+import org.quorate.wording.Prose;
 import org.quorate.wording.Wording;
 
 /** The judgement of this node's view, as text and as JSON. */
 public record HealthReport(ClusterStatus status, Health health, long nowMs) {
+    /** The indentation of a problem's cause and remedy. */
+    public static final int INDENT = 4;
     static final int UNKNOWN = 3;
 
     /** Asks the daemons, each for at most {@code limit}. */
     public static HealthReport of(Paths paths, Duration limit, long nowMs) {
         var socket = StatusSocket.of(paths, "cmand");
         if (!Files.notExists(socket) && !Files.isWritable(socket)) {
-            return unread("permission denied; run it as root", nowMs);
+            return new HealthReport(ClusterStatus.stopped(List.of()),
+                    Health.unread("permission denied; run it as root"), nowMs);
         }
         try (var risks = new Risks.Begun(new PredictorProcess(paths,
                         Collections.max(List.of(limit, PredictorProcess.PATIENT))).in(Wording.QUORATE));
                 var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             // root may read cluster.conf, and the daemons tell other users no secrets.
             var read = reader.read(nowMs, text -> text);
-            var status = risks.of(read).addedTo(read);
-            return new HealthReport(status, Health.of(Survey.local(status)), nowMs);
+            return judged(risks.of(read).addedTo(read), reader, nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);
         }
@@ -57,10 +63,16 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     public static HealthReport ofPresent(Paths paths, Duration limit, long nowMs) {
         try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             var status = reader.read(nowMs, text -> text);
-            return new HealthReport(status, Health.of(Survey.local(status)), nowMs);
+            // The wait for a silent member takes as long as its fencing may, which would outdate all else.
+            return judged(reader.isOutdated(status) ? reader.read(nowMs, text -> text) : status, reader, nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);
         }
+    }
+
+    private static HealthReport judged(ClusterStatus status, StatusReader reader, long nowMs) throws IOException {
+        var health = Health.of(Survey.local(status));
+        return new HealthReport(status, status.member() ? health : health.outside(reader.absence()), nowMs);
     }
 
     /** This report after a test of the fence devices that these members have not made, each with its reason. */
@@ -77,7 +89,8 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     }
 
     private static HealthReport unread(String why, long nowMs) {
-        return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why), nowMs);
+        return new HealthReport(ClusterStatus.stopped(List.of()), Health.unread(why).outside(Absence.CMAND_HANGS),
+                nowMs);
     }
 
     int exitStatus() {
@@ -89,28 +102,56 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         };
     }
 
-    /** The first line stands alone, since monitoring often shows no other. */
+    /** The text for monitoring. */
     public String text(boolean withNotices) {
+        return text(withNotices, Display.PLAIN);
+    }
+
+    /** The first line stands alone, since monitoring often shows no other, and is never wrapped. */
+    String text(boolean withNotices, Display display) {
         var accepted = health.problems().stream().filter(HealthProblem::accepted).toList();
         var serious = health.problems().stream().filter(one -> one.weight() != Severity.NOTICE).toList();
         var lines = new ArrayList<String>();
-        lines.add(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(exitStatus()) + ": " + (serious.isEmpty()
-                ? summary(accepted.size())
+        lines.add(verdict(display) + ": " + Table.printable(serious.isEmpty() ? summary(accepted.size())
                 : serious.getFirst().title() + (serious.size() > 1 ? ", and " + (serious.size() - 1) + " more" : "")));
         for (var problem : withNotices ? health.problems() : Stream.concat(serious.stream(), accepted.stream())
                 .toList()) {
-            lines.add((problem.accepted() ? "accepted" : problem.severity()) + ": " + problem.title()
-                    + origin(problem));
+            lines.addAll(heading(problem, problem.title() + origin(problem), display));
             if (!problem.cause().isEmpty()) {
-                lines.add("    Cause: " + problem.cause());
+                lines.addAll(display.wrapped(INDENT, INDENT, "Cause: " + problem.cause()));
             }
-            lines.add("    " + (problem.accepted() ? "Until " + Instant.ofEpochMilli(problem.acceptedUntilMs()) + ": "
-                    + problem.acceptedReason() : problem.remedy()));
+            lines.addAll(display.wrapped(INDENT, INDENT, problem.accepted()
+                    ? Prose.plain("Until " + Instant.ofEpochMilli(problem.acceptedUntilMs()) + ": "
+                            + problem.acceptedReason())
+                    : problem.markedRemedy()));
         }
-        fenceTests().filter(_ -> !serious.isEmpty()).ifPresent(lines::add);
-        status.evidence().proofs().stream().filter(_ -> withNotices).map(this::inWords).sorted().forEach(lines::add);
+        Stream.concat(fenceTests().filter(_ -> !serious.isEmpty()).stream(),
+                        status.evidence().proofs().stream().filter(_ -> withNotices).map(this::inWords).sorted())
+                .forEach(line -> lines.addAll(display.wrapped(0, INDENT, line)));
         // To Nagios, a bar begins the performance data.
-        return lines.stream().map(line -> line.replaceAll("[\\p{Cntrl}|]", " ")).collect(Collectors.joining("\n"));
+        return String.join("\n", lines).replace('|', ' ');
+    }
+
+    /** The word with which a first line begins, in its colour. */
+    public String verdict(Display display) {
+        return display.painted(List.of("OK", "WARNING", "CRITICAL", "UNKNOWN").get(exitStatus()),
+                paintOf(health.worst()));
+    }
+
+    /** The lines that begin a problem: its severity in its colour, and a title. */
+    public static List<String> heading(HealthProblem problem, String title, Display display) {
+        String label = problem.accepted() ? "accepted" : problem.severity();
+        var lines = new ArrayList<>(display.wrapped(0, INDENT, label + ": " + title));
+        lines.set(0, display.painted(label, paintOf(problem.weight())) + lines.getFirst().substring(label.length()));
+        return lines;
+    }
+
+    private static Display.Paint paintOf(Severity severity) {
+        return switch (severity) {
+            case NOTICE, BUSY -> Display.Paint.GREEN;
+            case WARNING -> Display.Paint.YELLOW;
+            case CRITICAL, UNKNOWN -> Display.Paint.RED;
+        };
     }
 
     private String inWords(Proof proof) {

@@ -16,8 +16,8 @@ public final class PlainStatus {
                 || !Set.of("--json", "--all", "--full").containsAll(words.subList(1, words.size()))) {
             return OptionalInt.empty();
         }
-        var screen = StatusScreen.read(Paths.ofSystem(), words.contains("--all"), words.contains("--full"));
-        out.print(words.contains("--json") ? screen.json() : screen.text());
-        return OptionalInt.of(screen.exitStatus());
+        var snapshot = Snapshot.read(Paths.ofSystem(), words.contains("--all"), words.contains("--full"));
+        out.print(words.contains("--json") ? snapshot.json() : snapshot.text());
+        return OptionalInt.of(snapshot.exitStatus());
     }
 }

@@ -3,13 +3,14 @@ package org.quorate.tools.admin.status;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Display;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate status}. */
-@Command(name = "status", description = "Show the verdict, the nodes, the services and their replicas.")
+@Command(name = "status", description = "Show the nodes, the services, and what needs attention.")
 public final class StatusCommand implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final String CLEAR = "\033[H\033[2J";
@@ -20,7 +21,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = {"-w", "--watch"}, description = "Show it again whenever it changes, until Ctrl-C.")
     private boolean watch;
 
-    @Option(names = "--all", description = "List every service, however many there are.")
+    @Option(names = "--all", description = "List every service and problem, however many there are.")
     private boolean all;
 
     @Option(names = "--full", description = "Also list each resource with its state.")
@@ -37,17 +38,17 @@ public final class StatusCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         String shown = "";
         while (true) {
-            var screen = StatusScreen.read(Paths.ofSystem(), all, full);
-            String text = json ? screen.json() : screen.text();
+            var snapshot = Snapshot.read(Paths.ofSystem(), all, full);
+            String text = json ? snapshot.json() : snapshot.text();
             if (!text.equals(shown)) {
-                out.print(watch && !json && StatusScreen.isTerminal() ? CLEAR + text
+                out.print(watch && !json && Display.isTerminal() ? CLEAR + text
                         : shown.isEmpty() ? text : "\n" + text);
                 out.flush();
                 shown = text;
             }
             // Java does not end with its reader, as head(1) would expect.
             if (!watch || System.out.checkError()) {
-                return screen.exitStatus();
+                return snapshot.exitStatus();
             }
             Thread.sleep(PAUSE);
         }

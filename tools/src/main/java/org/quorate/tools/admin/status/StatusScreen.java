@@ -1,248 +1,169 @@
 package org.quorate.tools.admin.status;
 
-import java.time.Duration;
-import java.time.Instant;
+import static org.quorate.tools.admin.check.HealthReport.INDENT;
+
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.ClusterStatus;
-import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
-import org.quorate.system.Paths;
-import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.check.HealthReport;
-import org.quorate.tools.cli.JsonText;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.Display;
+import org.quorate.tools.cli.Display.Paint;
 import org.quorate.tools.cli.Table;
+import org.quorate.wording.Prose;
 
 /**
- * A report as {@code quorate status} prints it. It needs no picocli, whose start would take longer than all else.
- *
- * @param all whether services that simply run are listed even if there are many
- * @param resources empty unless they are asked for
+ * The screen of {@code quorate status}: a headline, the tables, and each problem once with its remedy. The headline is
+ * the title of the worst problem, whose remedy therefore stands below without that title.
  */
-record StatusScreen(HealthReport report, boolean all, boolean colour, Optional<ResourceRows> resources) {
-    private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
-    private static final int MOST_SERVICES = 20;
+final class StatusScreen {
     private static final List<String> GOOD = List.of("member", "started", "primary", "replica", "promoted");
     private static final List<String> BAD = List.of("lost", "failed", "stopped", "unknown", "given-up");
 
-    StatusScreen(HealthReport report, boolean all, boolean colour) {
-        this(report, all, colour, Optional.empty());
+    private final Snapshot snapshot;
+    private final HealthReport report;
+    private final ClusterStatus status;
+    private final ProblemIndex index;
+    private final Display display;
+    private final LongFunction<String> time;
+
+    StatusScreen(Snapshot snapshot, Display display, ClockText clock) {
+        this.snapshot = snapshot;
+        this.display = display;
+        report = snapshot.report();
+        status = report.status();
+        index = ProblemIndex.of(report.health());
+        time = millis -> clock.brief(millis / 1000, report.nowMs() / 1000);
     }
 
-    /** The state now. The launcher says whether standard output is a terminal. */
-    public static StatusScreen read(Paths paths, boolean all, boolean full) {
-        return new StatusScreen(HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()), all || full,
-                isTerminal() && System.getenv().getOrDefault("NO_COLOR", "").isEmpty(),
-                full ? Optional.of(ResourceRows.read(paths)) : Optional.empty());
+    String text() {
+        var topics = Topic.of(report.health(), index, snapshot.all()).stream()
+                .map(topic -> new TopicText(topic, status.node(), time)).toList();
+        var blocks = status.member() ? ofMember(topics) : List.of(ofOutsider(topics.getFirst()));
+        return blocks.stream().filter(block -> !block.isEmpty()).map(block -> String.join("\n", block) + "\n")
+                .collect(Collectors.joining("\n"));
     }
 
-    static boolean isTerminal() {
-        return System.getProperty("quorate.terminal") != null && !"dumb".equals(System.getenv("TERM"));
+    /** A machine that is no member has no verdict on the cluster, and no tables. */
+    private List<String> ofOutsider(TopicText why) {
+        return entry(display.wrapped(0, 0, why.title() + "."), why);
     }
 
-    /** 0 on a member, whatever the verdict, and otherwise 1. */
-    public int exitStatus() {
-        return report.status().member() ? 0 : 1;
-    }
-
-    /** The screen. */
-    public String text() {
-        var status = report.status();
-        var lines = new ArrayList<>(verdict());
-        if (status.member()) {
-            var quorum = status.quorum();
-            lines.add("");
-            lines.add("Cluster " + status.cluster() + " is " + (quorum.quorate() ? "quorate" : "not quorate") + " with "
-                    + quorum.votes() + " of " + allVotes() + " votes, at version " + status.configVersion()
-                    + " of cluster.conf.");
-            lines.addAll(table(List.of("Node", "State", "Notes"), status.nodes().stream().map(this::row).toList()));
-            lines.addAll(services());
-            resources.filter(_ -> !status.services().isEmpty()).ifPresent(known -> lines.addAll(known.all().isEmpty()
-                    ? List.of("", "No resources are known on this node.")
-                    : table(ResourceRows.HEAD, known.rows(status))));
+    private List<List<String>> ofMember(List<TopicText> topics) {
+        boolean alarm = report.health().worst().compareTo(Severity.BUSY) < 0;
+        var tables = new StatusTables(status, report.health(), index);
+        var blocks = new ArrayList<List<String>>();
+        blocks.add(headline(alarm ? topics.getFirst().title() : counts()));
+        blocks.add(quorum());
+        blocks.add(table(StatusTables.NODE_HEAD, tables.nodes()));
+        blocks.add(services(tables.services(snapshot.all())));
+        snapshot.resources().filter(_ -> !status.services().isEmpty()).ifPresent(known -> blocks.add(
+                known.all().isEmpty() ? paragraph("No resources are known on this node.")
+                        : table(ResourceRows.HEAD, known.rows(status))));
+        for (int at = 0; at < topics.size(); at++) {
+            var text = topics.get(at);
+            var first = text.topic().first();
+            blocks.add(entry(alarm && at == 0 ? whatToDo(first.subject())
+                    : HealthReport.heading(first, text.title(), display), text));
         }
-        return String.join("\n", lines) + "\n";
+        blocks.add(idleAcceptances());
+        return blocks;
+    }
+
+    private List<String> headline(String text) {
+        String word = report.verdict(Display.PLAIN);
+        var lines = new ArrayList<>(display.wrapped(0, INDENT, word + ": " + text));
+        lines.set(0, report.verdict(display) + lines.getFirst().substring(word.length()));
+        return lines;
+    }
+
+    /** A service that is stopped by an order is not missing. */
+    private String counts() {
+        long members = status.nodes().stream().filter(ClusterStatus.Node::member).count();
+        long disabled = count(ServiceState.DISABLED);
+        String services = !status.servicesKnown() ? "services unknown" : status.services().isEmpty() ? "no services"
+                : count(ServiceState.STARTED) + " of " + (status.services().size() - disabled) + " services";
+        return members + " of " + status.nodes().size() + " nodes, " + services
+                + (disabled > 0 ? ", " + disabled + " disabled" : "");
+    }
+
+    private long count(ServiceState state) {
+        return status.services().stream().filter(one -> status.is(one, state)).count();
+    }
+
+    private List<String> quorum() {
+        var quorum = status.quorum();
+        String votes = quorum.votes() + " of " + allVotes() + " votes";
+        if (!quorum.quorate()) {
+            // Other nodes may be quorate without this one.
+            return paragraph("Cluster {0} is not quorate here: this node counts {1} and needs {2}.",
+                    status.cluster(), votes, Integer.toString(quorum.needed()));
+        }
+        var lines = new ArrayList<>(paragraph("Cluster {0} is quorate with {1}, at version {2} of cluster.conf.",
+                status.cluster(), votes, Integer.toString(status.configVersion())));
+        if (isPair() && status.nodes().stream().allMatch(node -> node.member() && !index.isSilent(node.name()))) {
+            lines.addAll(paragraph("Either node can go on alone, once the other has left or is fenced."));
+        }
+        return lines;
+    }
+
+    /** Whether it is in two-node mode, which expects one vote of the two that there are. */
+    private boolean isPair() {
+        return status.nodes().size() == 2 && status.quorum().expected() == 1 && status.quorum().deviceVotes() <= 0;
     }
 
     /**
-     * The votes that cmand expects, in which a vote that one node holds for another counts once. Two-node mode expects
-     * one vote of the two that there are, and an override may expect fewer than are present.
+     * The votes that cmand expects, in which a vote that one node holds for another counts once. An override may expect
+     * fewer than are present.
      */
     private int allVotes() {
-        var quorum = report.status().quorum();
-        var nodes = report.status().nodes();
-        return nodes.size() == 2 && quorum.expected() == 1 && quorum.deviceVotes() <= 0
-                ? nodes.stream().mapToInt(ClusterStatus.Node::votes).sum()
-                : Math.max(quorum.expected(), quorum.votes());
+        return isPair() ? status.nodes().stream().mapToInt(ClusterStatus.Node::votes).sum()
+                : Math.max(status.quorum().expected(), status.quorum().votes());
     }
 
-    private List<String> verdict() {
-        var worst = report.health().worst();
-        var lines = new ArrayList<>(report.text(false).lines().toList());
-        if (worst == Severity.NOTICE) {
-            lines.set(0, "OK: no problem now; 'quorate check' also predicts the failure of each node");
+    private List<String> services(List<List<String>> rows) {
+        if (!status.servicesKnown()) {
+            return paragraph(status.quorum().quorate() ? "The services are not known on this node."
+                    : "Without quorum, this node does not know where the services run.");
         }
-        lines.addAll(idleAcceptances());
-        int colon = lines.getFirst().indexOf(':');
-        lines.set(0, painted(lines.getFirst().substring(0, colon), switch (worst) {
-            case NOTICE, BUSY -> Paint.GREEN;
-            case WARNING -> Paint.YELLOW;
-            case CRITICAL, UNKNOWN -> Paint.RED;
-        }) + lines.getFirst().substring(colon));
-        return lines;
+        return rows.isEmpty() ? paragraph("There are no services; '`quorate service add`' adds one.")
+                : table(StatusTables.SERVICE_HEAD, rows);
+    }
+
+    private List<String> whatToDo(String subject) {
+        return paragraph(subject.isEmpty() ? "What to do:" : "What to do about {0}:", ProblemKind.typed(subject))
+                .stream().map(line -> display.painted(line, Paint.BOLD)).toList();
+    }
+
+    private List<String> entry(List<String> heading, TopicText text) {
+        return Stream.concat(heading.stream(),
+                text.details().stream().flatMap(one -> display.wrapped(INDENT, INDENT, one).stream())).toList();
     }
 
     /** The acceptances whose warnings have ended, or are found only by a prediction. */
     private List<String> idleAcceptances() {
-        return report.status().evidence().accepted().stream()
+        return status.evidence().accepted().stream()
                 .filter(one -> report.health().problems().stream()
                         .noneMatch(problem -> problem.accepted() && one.covers(problem.kind(), problem.names())))
-                .map(one -> Table.printable("accepted: " + one.kind() + " " + one.names() + " until "
-                        + Instant.ofEpochMilli(one.untilMs()) + ": " + one.reason())).toList();
+                .flatMap(one -> display.wrapped(0, INDENT, Prose.of("accepted: {0} until {1}: {2}",
+                        (one.kind() + " " + one.names()).strip(), time.apply(one.untilMs()), one.reason())).stream())
+                .toList();
     }
 
-    private List<String> row(ClusterStatus.Node node) {
-        boolean self = node.name().equals(report.status().node());
-        // Only the local rgmanager knows of the others.
-        boolean unmanaged = node.member() && !node.rgmanager()
-                && (self || report.status().servicesKnown());
-        return List.of(node.name(), node.state(), notes(self ? "this node" : "",
-                node.maintenance() ? "drained" : "", report.status().isHandsOff(node.name()) ? "paused" : "",
-                unmanaged ? "no rgmanager" : ""));
-    }
-
-    private List<String> services() {
-        var status = report.status();
-        var removed = found(ProblemKind.SERVICE_ABANDONED)
-                .map(one -> List.of(Names.shortName(one.subject()), "removed", one.node(), "may still run")).toList();
-        if (!status.servicesKnown() || status.services().isEmpty() && removed.isEmpty()) {
-            return List.of("", status.servicesKnown() ? "There are no services; 'quorate service add' adds one."
-                    : "The services are not known on this node.");
-        }
-        var instances = status.instances().stream().collect(Collectors.groupingBy(ClusterStatus.Instance::service));
-        boolean folds = !all && status.services().size() > MOST_SERVICES;
-        var rows = new ArrayList<List<String>>();
-        var folded = new TreeMap<String, Integer>();
-        for (var service : status.services()) {
-            var row = row(service);
-            if (folds && status.is(service, ServiceState.STARTED) && row.getLast().isEmpty()
-                    && !instances.containsKey(service.name())) {
-                folded.merge(service.owner(), 1, Integer::sum);
-            } else {
-                rows.add(row);
-                instances.getOrDefault(service.name(), List.of()).forEach(one -> rows.add(row(one)));
-            }
-        }
-        rows.addAll(removed);
-        folded.forEach((node, count) -> rows.add(List.of(count + " more", "started", node, "--all lists them")));
-        return table(List.of("Service", "State", "Node", "Notes"), rows);
-    }
-
-    private List<String> row(ClusterStatus.Service service) {
-        return List.of(Names.shortName(service.name()), report.status().stateOf(service), service.owner(),
-                notes(service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",
-                        service.restarts() > 0 ? "restarts: " + service.restarts() : "", orders(service)));
-    }
-
-    private String orders(ClusterStatus.Service service) {
-        return Stream.of(found(ProblemKind.RESOURCE_PAUSED, service).map(one -> one.resource() + " paused"),
-                        found(ProblemKind.UPDATE_PENDING, service).limit(1).map(_ -> "update pending"),
-                        found(ProblemKind.SERVICE_BANNED, service).map(ban -> "banned from " + ban.node()
-                                + (endOf(ban).isEmpty() ? "" : " until " + endOf(ban))))
-                .flatMap(some -> some).collect(Collectors.joining(", "));
-    }
-
-    private Stream<HealthProblem> found(ProblemKind kind) {
-        String text = kind.text();
-        return report.health().problems().stream().filter(one -> one.kind().equals(text));
-    }
-
-    private Stream<HealthProblem> found(ProblemKind kind, ClusterStatus.Service service) {
-        return found(kind).filter(one -> one.subject().equals(service.name()));
-    }
-
-    private static String endOf(HealthProblem ban) {
-        return ban.related().stream().findFirst().orElse("");
-    }
-
-    /** An agent that gives no note tells only by its score whether a replica has caught up. */
-    private static List<String> row(ClusterStatus.Instance instance) {
-        boolean scoreOnly = instance.note().isEmpty() && !instance.score().isEmpty();
-        return List.of("", instance.state(), instance.node(),
-                scoreOnly ? "score " + instance.score() : instance.note());
-    }
-
-    private static String notes(String... notes) {
-        return Stream.of(notes).filter(note -> !note.isEmpty()).collect(Collectors.joining(", "));
+    private List<String> paragraph(String pattern, String... names) {
+        return display.wrapped(0, 0, Prose.of(pattern, names));
     }
 
     /** The second column is the state. */
     private List<String> table(List<String> head, List<List<String>> rows) {
-        var lines = Table.lines(Stream.concat(Stream.of(head), rows.stream()).toList());
-        int column = lines.getFirst().indexOf(head.get(1));
-        var table = new ArrayList<>(List.of("", lines.getFirst()));
-        for (int at = 0; at < rows.size(); at++) {
-            String line = lines.get(at + 1);
-            String state = rows.get(at).get(1);
-            table.add(line.substring(0, column) + painted(state, GOOD.contains(state) ? Paint.GREEN
-                    : BAD.contains(state) ? Paint.RED : Paint.YELLOW) + line.substring(column + state.length()));
-        }
-        return table;
-    }
-
-    private enum Paint {
-        RED(31),
-        GREEN(32),
-        YELLOW(33);
-
-        private final int code;
-
-        Paint(int code) {
-            this.code = code;
-        }
-    }
-
-    private String painted(String word, Paint paint) {
-        return colour ? "\033[" + paint.code + "m" + word + "\033[0m" : word;
-    }
-
-    /** The report as JSON, for programs. */
-    public String json() {
-        var status = report.status();
-        var quorum = status.quorum();
-        var document = new LinkedHashMap<>(JsonText.object("name", status.cluster(), "node", status.node(),
-                "verdict", report.health().verdict(), "configVersion", status.configVersion(),
-                "quorum", JsonText.object("quorate", quorum.quorate(), "votes", quorum.votes(),
-                        "needed", quorum.needed(), "expected", quorum.expected()),
-                "problems", report.health().problems().stream().map(one -> JsonText.object("kind", one.kind(),
-                        "severity", one.severity(), "subject", one.subject(), "title", one.title(),
-                        "cause", one.cause(), "remedy", one.remedy(), "command", one.command())).toList(),
-                "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
-                        "rgmanager", one.rgmanager(), "drained", one.maintenance(),
-                        "paused", status.isHandsOff(one.name()))).toList(),
-                "servicesKnown", status.servicesKnown(), "startsLocked", status.locked(),
-                "accepted", status.evidence().accepted().stream().map(one -> JsonText.object("kind", one.kind(),
-                        "names", one.names(), "untilMs", one.untilMs(), "reason", one.reason())).toList(),
-                "services", status.services().stream().map(one -> JsonText.object("name", one.name(),
-                        "state", status.stateOf(one), "node", one.owner(), "paused", one.frozen(),
-                        "partial", one.partial(), "restarts", one.restarts(), "sinceMs", one.sinceMs(),
-                        "pausedResources",
-                        found(ProblemKind.RESOURCE_PAUSED, one).map(HealthProblem::resource).toList(),
-                        "updatePending", found(ProblemKind.UPDATE_PENDING, one).findAny().isPresent(),
-                        "bans", found(ProblemKind.SERVICE_BANNED, one)
-                                .map(ban -> JsonText.object("node", ban.node(), "until", endOf(ban))).toList()))
-                        .toList(),
-                "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
-                        "node", one.node(), "state", one.state(), "role", one.role(),
-                        "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));
-        resources.ifPresent(known -> document.put("resources", known.json(status)));
-        return JsonText.of(document);
+        return Table.lines(Stream.concat(Stream.of(head), rows.stream()).toList(), display,
+                (column, cell) -> column != 1 || cell.equals(head.get(1)) ? cell : display.painted(cell,
+                        GOOD.contains(cell) ? Paint.GREEN : BAD.contains(cell) ? Paint.RED : Paint.YELLOW));
     }
 }

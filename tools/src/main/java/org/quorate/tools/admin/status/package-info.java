@@ -1,2 +1,2 @@
-/** {@code quorate status}: the verdict, the nodes, the services and their instances on one screen. */
+/** {@code quorate status}: the nodes, the services, the latest incident and the problems, on a screen or as JSON. */
 package org.quorate.tools.admin.status;

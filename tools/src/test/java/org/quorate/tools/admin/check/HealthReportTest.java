@@ -23,9 +23,11 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
+import org.quorate.health.ProblemKind;
 import org.quorate.health.Survey;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.Quorate;
+import org.quorate.tools.cli.Display;
 
 class HealthReportTest {
     @TempDir
@@ -44,6 +46,18 @@ class HealthReportTest {
         assertThat(report(severity).text(false)).startsWith(word + ": ").hasLineCount(lines);
         assertThat(report(severity).text(true)).endsWith(
                 severity + ": n2 is odd (for 3 min, seen by n1)\n    Cause: a b \"中\n    Mend it.");
+    }
+
+    @Test
+    void aTerminalGetsColourAndWrappingBelowTheFirstLine() {
+        var report = new HealthReport(ClusterStatus.stopped(List.of()),
+                new Health(List.of(ProblemKind.MAINTENANCE.ofNode("a-node-with-a-long-name"))), 0);
+
+        assertThat(report.text(false, new Display(30, true)).replace("\033", "^").lines()).containsExactly(
+                "^[33mWARNING^[0m: a-node-with-a-long-name is drained",
+                "^[33mwarning^[0m:", "    a-node-with-a-long-name is", "    drained",
+                "    It takes no services until", "    you run",
+                "    ^[1mquorate node resume a-node-with-a-long-name^[0m.");
     }
 
     @Test
@@ -77,7 +91,7 @@ class HealthReportTest {
     @Test
     void knowsNothingWithoutCmand() {
         assertThat(HealthReport.of(new Paths(root), Duration.ofSeconds(1), 0).text(false))
-                .startsWith("UNKNOWN: ").contains("this node is not a member");
+                .startsWith("UNKNOWN: This machine has no cluster\n");
     }
 
     @Test
