@@ -120,7 +120,7 @@ public final class MemberProcess {
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, then);
             case MembershipEffect.StoreRecords(_, var ticket) ->
                 loop.wakeAt(Clock.MONOTONIC.now(), new MembershipEvent.RecordsStored(ticket));
-            case MembershipEffect.Die(var why, _) -> {
+            case MembershipEffect.Die(_, var why, _) -> {
                 // As cmand does; the members beside it go too, and the measurement is void.
                 System.err.println("member " + id + ": " + why);
                 Runtime.getRuntime().halt(1);

@@ -29,6 +29,9 @@ import org.quorate.ccsd.core.Candidate;
 import org.quorate.ccsd.core.CcsdEffect;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.core.Distribution;
+import org.quorate.ccsd.event.EventKeeper;
+import org.quorate.ccsd.event.EventNodes;
+import org.quorate.ccsd.event.EventQueries;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.InForceFiles;
@@ -40,8 +43,11 @@ import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.ccsd.peer.PeerClient.Held;
 import org.quorate.ccsd.status.StatusQueries;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.health.read.PausedNodes;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -73,6 +79,9 @@ final class CcsdLoop implements Closeable {
     private final MissingOnNodes lacking;
     private final FindingsLog findings;
     private final StatusQueries status;
+    private final EventRecorder recorder;
+    private final EventKeeper eventKeeper;
+    private final EventQueries events;
     private final NodeKeys keys;
     private final KeyChange keyChange;
     private final KeyWatch keyWatch;
@@ -125,6 +134,11 @@ final class CcsdLoop implements Closeable {
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);
         this.status = new StatusQueries(paths, name, () -> active.document(), programs::state,
                 StatusQueries.Peers.of(peers), keyWatch::problem);
+        var eventNodes = new EventNodes(name,
+                () -> active.document().config().nodes().stream().map(NodeConfig::name).toList(), programs::members);
+        this.recorder = new EventRecorder(paths);
+        this.eventKeeper = new EventKeeper(paths, eventNodes, StatusQueries.Peers.of(peers));
+        this.events = new EventQueries(paths, eventNodes, StatusQueries.Peers.of(peers));
     }
 
     /** Before the start. The follower gets the active configuration and each later one, and must not block. */
@@ -137,6 +151,7 @@ final class CcsdLoop implements Closeable {
     CcsdLoop start() {
         record(active);
         files.watch();
+        eventKeeper.start();
         loop.start();
         cman.start();
         keyWatch.start();
@@ -161,6 +176,14 @@ final class CcsdLoop implements Closeable {
 
     StatusQueries status() {
         return status;
+    }
+
+    EventKeeper eventKeeper() {
+        return eventKeeper;
+    }
+
+    EventQueries events() {
+        return events;
     }
 
     NodeKeys keys() {
@@ -360,6 +383,8 @@ final class CcsdLoop implements Closeable {
     /** The cluster has agreed on it: it is in force here even while the disk will not take it. */
     private void takeForce(Given given, Optional<String> failure) {
         active = given;
+        var change = given.change();
+        recorder.record(new ClusterEvent.ConfigChanged(change.version(), change.node(), change.by(), change.how()));
         Logs.use(given.document().config().logging().of("ccsd"));
         told(given.document().candidate(), failure);
         record(given);
@@ -430,6 +455,8 @@ final class CcsdLoop implements Closeable {
         cman.close();
         loop.close();
         findings.close();
+        recorder.flush();
+        eventKeeper.close();
         scribe.close();
         files.close();
     }

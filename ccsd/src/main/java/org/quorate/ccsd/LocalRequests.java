@@ -101,6 +101,9 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             session.replyInternal(id, loop.status().testDraft(members(), draft));
         } else if (request instanceof InternalRequest.ChangeQuery query && session.caller().root()) {
             session.replyInternal(id, loop.status().changes().forward(query));
+        } else if (request instanceof InternalRequest.EventsQuery query) {
+            var events = loop.events();
+            session.replyInternal(id, session.caller().root() ? events.all(query) : events.withheld(query));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             var states = loop.status().resources();
             session.replyInternal(id, session.caller().root() ? states.all(members()) : states.shared(members()));
@@ -118,7 +121,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                 : loop.status().sharedProbes(members(), limitMillis);
     }
 
-    private List<String> members() {
+    List<String> members() {
         return loop.view().epoch().members().stream().filter(member -> member.isIn("ccs"))
                 .map(member -> member.name().name()).toList();
     }

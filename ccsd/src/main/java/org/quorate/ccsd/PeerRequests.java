@@ -1,5 +1,6 @@
 package org.quorate.ccsd;
 
+import java.util.List;
 import org.quorate.api.ccs.CcsEvent;
 import org.quorate.api.ccs.CcsPeerReply;
 import org.quorate.api.ccs.CcsPeerRequest;
@@ -12,6 +13,7 @@ import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalProtocol;
+import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
@@ -54,6 +56,15 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
         } else if (request instanceof InternalRequest.ChangeQuery query) {
             if (!refusedAsUnknown(session, id)) {
                 session.replyInternal(id, loop.status().changes().answer(query));
+            }
+        } else if (request instanceof InternalRequest.OwnEventsQuery query) {
+            if (!refusedAsUnknown(session, id)) {
+                session.replyInternal(id, loop.events().own(query));
+            }
+        } else if (request instanceof InternalRequest.KeepEvents copies) {
+            if (!refusedAsUnknown(session, id)) {
+                loop.eventKeeper().keep(session.client().node(), copies);
+                session.replyInternal(id, new InternalReply.Events(System.currentTimeMillis(), List.of()));
             }
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             session.replyInternal(id, loop.status().resources().own());

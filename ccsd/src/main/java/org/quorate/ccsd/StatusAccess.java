@@ -16,7 +16,8 @@ final class StatusAccess implements ReadOnlyServer.Access<CcsRequest, CcsReply> 
     /** Its handler withholds the agents' words itself. */
     @Override
     public boolean allowsInternal(InternalRequest request) {
-        return request instanceof InternalRequest.ProbesQuery || request instanceof InternalRequest.ResourcesQuery;
+        return request instanceof InternalRequest.EventsQuery
+                || request instanceof InternalRequest.ProbesQuery || request instanceof InternalRequest.ResourcesQuery;
     }
 
     @Override

@@ -98,7 +98,9 @@ public final class Cmand {
         var core = new Membership(self, overrides.settings(config, node.node()));
         var follower = new Follower();
         var rejoin = new RejoinMark(context.paths(), RejoinMark.STOPPED_AFTER);
-        var loop = new CmandLoop(context, core, group, memory, votes, mark, rejoin, follower::reload).start();
+        var loop = new CmandLoop(context, node.node().name(), core, group, memory, votes, mark, rejoin,
+                follower::reload).start();
+        group.whenSuspected(loop::suspected);
         var lookUps = AddressRefresher.begin(hosts, config);
         var qdiskd = new QdiskdStarter(context.paths(), config);
         follower.begin(ConfigurationLink.follow(context.paths(), config, (newer, replaced) -> {

@@ -14,6 +14,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.Summaries;
+import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -27,6 +28,8 @@ import org.quorate.cman.watchdog.WatchdogDevice;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.system.RefusalNote;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -66,6 +69,8 @@ final class CmandLoop implements Closeable {
     private final SilenceReports quiet = new SilenceReports();
     /** The voting records that were last given to the disk, for predictions. */
     private VotingHistory records = VotingHistory.BLANK;
+    private final EventRecorder recorder;
+    private final MembershipRecord record;
     private final OtherKeyWait otherKey = new OtherKeyWait();
     /** What keeps this node from joining at all, in words; empty when nothing does. */
     private volatile String obstacle = "";
@@ -82,8 +87,10 @@ final class CmandLoop implements Closeable {
                 implements Input {}
     }
 
-    CmandLoop(Context context, Membership core, GroupTransport group, CounterFile memory, VotingFile votes,
-            StateMark mark, RejoinMark rejoin, IntConsumer readConfiguration) {
+    CmandLoop(Context context, String node, Membership core, GroupTransport group, CounterFile memory,
+            VotingFile votes, StateMark mark, RejoinMark rejoin, IntConsumer readConfiguration) {
+        this.recorder = new EventRecorder(context.paths());
+        this.record = new MembershipRecord(node, group::silentMillis, recorder::record);
         this.context = context;
         this.core = core;
         this.summaries = new Summaries(group.self(), core);
@@ -98,8 +105,14 @@ final class CmandLoop implements Closeable {
     }
 
     CmandLoop start() {
+        recorder.recordStart(context.name());
         loop.start();
         return this;
+    }
+
+    /** The transport has a sign that a member has failed. */
+    void suspected(ClusterEvent.NodeSuspected sign) {
+        recorder.record(sign);
     }
 
     void tell(MembershipEvent event) {
@@ -151,13 +164,20 @@ final class CmandLoop implements Closeable {
             return clients.containsKey(client)
                     ? List.of(new MembershipEffect.WakeAt(now.plus(OtherKeyWait.RETRY), event)) : List.of();
         }
+        if (event instanceof MembershipEvent.Received(_, CmanMessage.Kill kill)) {
+            record.heard(kill);
+        }
         return summaries.on(event, now);
     }
 
     private void carryOut(MembershipEffect effect) {
         switch (effect) {
-            case MembershipEffect.Warn(var line) -> LOG.warn("{}", line);
-            case MembershipEffect.Die(var why, var rejoins) -> {
+            case MembershipEffect.Warn(var line, var sign) -> {
+                LOG.warn("{}", line);
+                sign.ifPresent(record::suspected);
+            }
+            case MembershipEffect.Die(var ground, var why, var rejoins) -> {
+                recorder.recordNow(new ClusterEvent.GaveUp(context.name(), ground, why));
                 if (!rejoins) {
                     rejoin.remove();
                 }
@@ -174,6 +194,7 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.LeaveView() -> group.leaveView();
             case MembershipEffect.TellSubscribers(var event, var line) -> {
                 log(line);
+                record.told(event);
                 told.thenForEach(subscribers, client -> tellClient(client, event));
             }
             case MembershipEffect.TellClient(var client, var event) -> told.then(() -> tellClient(client, event));
@@ -287,6 +308,7 @@ final class CmandLoop implements Closeable {
                     session.refuse(id, DENIED);
                     return;
                 }
+                record.asked(request, session.caller().user(), session.client().program());
                 switch (request) {
                     case CmanRequest.AwaitQuiet() -> quiet.asked(session, id);
                     case CmanRequest.ReportOff(var node) -> {
@@ -327,5 +349,6 @@ final class CmandLoop implements Closeable {
         loop.close();
         watchdog.close();
         group.close();
+        recorder.flush();
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.Setting;
+import org.quorate.event.ClusterEvent;
 import org.quorate.fencing.DeviceResult.Result;
 import org.quorate.fencing.StatusCheck.State;
 import org.slf4j.Logger;
@@ -51,6 +52,9 @@ public final class MethodRun {
     private Set<FenceDevice> revived = Set.of();
     private final SwitchingClock clock = new SwitchingClock();
     private boolean onlyIfOff;
+    /** What the devices have said before this run switched them. */
+    private ClusterEvent.Power foundPower = ClusterEvent.Power.UNKNOWN;
+    private final long beganNanos = System.nanoTime();
     private Pace pace = Pace.PATIENT;
 
     /** One call of an agent; an empty action is the configured one. */
@@ -133,6 +137,19 @@ public final class MethodRun {
         return clock.took(knownRunning);
     }
 
+    /**
+     * This run for the record of events, once it has ended.
+     *
+     * @param level     1 is the node's first method
+     * @param byCommand whether a command has run it, and not fenced
+     */
+    public ClusterEvent.FenceTried event(int level, String method, Outcome outcome, boolean byCommand) {
+        return new ClusterEvent.FenceTried(victim, level, method,
+                devices.stream().map(FenceDevice::name).distinct().toList(), DeviceKinds.of(devices), foundPower,
+                outcome.success(), Duration.ofNanos(System.nanoTime() - beganNanos).toMillis(), byCommand,
+                outcome.success() ? outcome.warning().map(line -> victim + " " + line).orElse("") : outcome.why());
+    }
+
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
     public FenceAgentProcess.End call(Optional<String> action) throws InterruptedException {
         readMetadata();
@@ -197,6 +214,11 @@ public final class MethodRun {
         }
         readMetadata();
         var found = lookFirst(switchedOff);
+        if (found.containsValue(State.ON)) {
+            foundPower = ClusterEvent.Power.ON;
+        } else if (switchedOff.isEmpty() && Set.copyOf(found.values()).equals(Set.of(State.OFF))) {
+            foundPower = ClusterEvent.Power.OFF;
+        }
         if (onlyIfOff && found.values().stream().anyMatch(state -> state != State.OFF)) {
             return Outcome.failed("its device no longer says that the node is off");
         }

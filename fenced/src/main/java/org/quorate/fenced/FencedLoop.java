@@ -15,6 +15,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.GroupClient;
 import org.quorate.daemon.Logs;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.agent.KnownNodes;
 import org.quorate.fenced.agent.MethodRuns;
@@ -70,6 +71,8 @@ final class FencedLoop implements Closeable {
     private final DeviceChecks checks;
     private final DomainMark mark;
     private final FenceMemory memory;
+    private final EventRecorder recorder;
+    private final FencingRecord record;
     private GroupClient<FenceMessage> cman;
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
@@ -80,12 +83,15 @@ final class FencedLoop implements Closeable {
         var catalogue = AgentCatalogue.of(paths);
         this.mark = new DomainMark(paths);
         this.memory = new FenceMemory(paths);
+        this.recorder = new EventRecorder(paths);
+        this.record = new FencingRecord(nodes, recorder::record);
         this.options = options;
         this.source = source;
         this.config = new AtomicReference<>(first);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths));
+        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths),
+                recorder::record);
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         this.localRequests = new LocalRequests(loop::tell, decisions, checks, () -> headStart,
@@ -161,6 +167,7 @@ final class FencedLoop implements Closeable {
         String line = EventText.of(event);
         LOG.debug("{}", line);
         decisions.add(line);
+        record.follow(event);
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
             checks.install(installed);
@@ -184,6 +191,7 @@ final class FencedLoop implements Closeable {
             }
             case AskPower ask -> {
                 checks.giveWay();
+                record.asks(ask);
                 agents.ask(ask, loop::tell);
             }
             case FenceEffect.SwitchOn(var node) -> {
@@ -236,5 +244,6 @@ final class FencedLoop implements Closeable {
         checks.close();
         agents.close();
         mark.remove();
+        recorder.flush();
     }
 }

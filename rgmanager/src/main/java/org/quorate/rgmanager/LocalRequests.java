@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgReply;
@@ -37,6 +38,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final PredictorProcess predictor;
     private final RunningChecks checks;
     private final AgentRequests attributes;
+    /** Is told of each request of root that may be an order. */
+    private final BiConsumer<Session<RgReply, RgEvent>, Object> orders;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final Set<Session<RgReply, RgEvent>> subscribers = ConcurrentHashMap.newKeySet();
@@ -48,7 +51,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     }
 
     LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks,
-            AgentRequests attributes) {
+            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, Object> orders) {
+        this.orders = orders;
         this.attributes = attributes;
         this.eventQueue = eventQueue;
         this.predictor = predictor;
@@ -67,6 +71,9 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         if (changes && !session.caller().root()) {
             session.reply(id, NOT_ROOT);
             return;
+        }
+        if (changes) {
+            orders.accept(session, request);
         }
         if (request instanceof RgRequest.Subscribe) {
             subscribers.add(session);
@@ -92,6 +99,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         } else if (!(request instanceof InternalRequest.Order(var order))) {
             session.refuse(id, InternalProtocol.UNKNOWN);
         } else if (session.caller().root()) {
+            orders.accept(session, order);
             eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
         } else {
             session.reply(id, NOT_ROOT);

@@ -20,6 +20,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.essential.EssentialsSurvey;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.EssentialsGuard;
@@ -92,7 +93,8 @@ public final class Rgmanager {
         var cman = cman();
         try {
             int self = cman.status().nodeId();
-            loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT)));
+            loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT),
+                    new EventRecorder(context.paths())));
             var locks = locks();
             var active = new ActiveMark(context.paths());
             boolean cleanAll = active.set(left) && !options.noInit();

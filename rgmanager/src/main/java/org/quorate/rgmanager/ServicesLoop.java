@@ -9,9 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.rgmanager.RgEvent;
+import org.quorate.api.rgmanager.RgReply;
 import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.GroupClient;
+import org.quorate.event.ClusterEvent.GaveUp;
+import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.Services;
@@ -35,6 +40,7 @@ import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.pulse.Pulse;
 import org.quorate.wire.pulse.PulseQuestion;
 import org.quorate.wire.pulse.WatchedDaemon;
+import org.quorate.wire.server.Session;
 import org.quorate.wording.Wording;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +64,7 @@ final class ServicesLoop implements Closeable {
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
     private final GroupOutbox outbox = new GroupOutbox(this::send, Clock.MONOTONIC);
+    private final EventRecorder recorder;
     private Links links;
     private volatile int running;
 
@@ -88,12 +95,13 @@ final class ServicesLoop implements Closeable {
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
             Rebooter node, DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
-    ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor) {
+    ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder) {
+        this.recorder = recorder;
         var clock = Clock.MONOTONIC;
         core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
-        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests);
+        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests, this::recordOrder);
     }
 
     ServicesLoop start(Links through) {
@@ -126,6 +134,14 @@ final class ServicesLoop implements Closeable {
         return running == 0;
     }
 
+    /** On the loop's thread, which knows the nodes' names, and ahead of the order's effects. */
+    private void recordOrder(Session<RgReply, RgEvent> from, Object request) {
+        String program = from.client().program();
+        var orders = new OrderRecord(from.caller().user(),
+                Wording.ofProgram(program) == Wording.MARKS ? Wording.QUORATE.program() : program, core::nameOf);
+        loop.runNext(() -> orders.of(request).ifPresent(recorder::record));
+    }
+
     private void send(long epoch, byte[] packed) {
         links.cman().group().broadcastPacked(epoch, packed);
     }
@@ -142,7 +158,10 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.JoinGroup _ -> flushed().join();
             case ServicesEffect.LeaveGroup _ -> flushed().leave();
             case ServicesEffect.Tell(long epoch, var message) -> outbox.add(epoch, message);
-            case ServicesEffect.KillNode(var node, _) -> flushed().ask(new CmanRequest.Kill(node));
+            case ServicesEffect.KillNode(var node, var why) -> {
+                recorder.record(new NodeSuspected(node, NodeSuspected.Sign.STOP_FAILED, 0, Wording.QUORATE.text(why)));
+                flushed().ask(new CmanRequest.Kill(node));
+            }
             case ServicesEffect.TakeLock(var service, long number) -> links.locks().take(service, number);
             case ServicesEffect.DropLock(var service, _) -> links.locks().drop(service);
             case ServicesEffect.TakePart(var part, boolean shared, long number) ->
@@ -185,6 +204,7 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);
             case ServicesEffect.AnswerFacts(long client, var facts) -> localRequests.answer(client, facts);
             case ServicesEffect.AnswerResources(long client, var all) -> localRequests.answer(client, all);
+            case ServicesEffect.RecordEvent(var event) -> recorder.record(event);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case ServicesEffect.Say _ -> { /* it is logged */ }
@@ -206,6 +226,7 @@ final class ServicesLoop implements Closeable {
                     files.write(DumpFile.class, () -> links.dump().write(Wording.RHCS.text(text)));
             case ServicesEffect.Reboot(var why) -> {
                 outbox.flush();
+                recorder.recordLast(new GaveUp("rgmanager", GaveUp.Ground.STOP_FAILED, Wording.QUORATE.text(why)));
                 links.node().reboot(Wording.RHCS.text(why));
             }
             case ServicesEffect.End(boolean inOrder, boolean allStopped, var why) -> {
@@ -216,6 +237,7 @@ final class ServicesLoop implements Closeable {
                     links.cman().running(0);
                     links.fenced().running(0);
                 }
+                recorder.flush();
                 ended.countDown();
                 links.onEnd().accept(inOrder, why);
             }

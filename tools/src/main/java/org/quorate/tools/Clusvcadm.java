@@ -27,6 +27,7 @@ import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.ClusterWaits;
+import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.MemberName;
 import org.quorate.tools.service.OrderOptions;
@@ -154,9 +155,11 @@ public final class Clusvcadm {
         for (var option : line.options()) {
             switch (option.letter()) {
                 case 'l' -> {
+                    new GivenCommands(paths).recordLogin("clusvcadm");
                     return Optional.of(lock(new RgRequest.SetLock(true), "Lock"));
                 }
                 case 'u' -> {
+                    new GivenCommands(paths).recordLogin("clusvcadm");
                     return Optional.of(lock(new RgRequest.SetLock(false), "Unlock"));
                 }
                 case 'S' -> {
@@ -261,6 +264,7 @@ public final class Clusvcadm {
             err.println("clusvcadm: '--rolling' requires '-R', and takes no '-m'");
             return 1;
         }
+        new GivenCommands(paths).recordLogin("clusvcadm");
         boolean migrates = request.equals(Optional.of(ServiceRequest.MIGRATE));
         if (migrates && target.isEmpty()) {
             out.println("Migration requires a target cluster member");

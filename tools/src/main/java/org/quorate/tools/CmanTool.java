@@ -27,6 +27,7 @@ import org.quorate.tools.cman.LeaveWarning;
 import org.quorate.tools.cman.NodesText;
 import org.quorate.tools.cman.Reload;
 import org.quorate.tools.cman.ServicesText;
+import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.Exclusion;
@@ -126,6 +127,9 @@ public final class CmanTool {
     }
 
     private void perform(CmanToolOptions options) throws Failure, IOException {
+        if (List.of("leave", "kill", "expected", "votes").contains(options.operation())) {
+            new GivenCommands(paths).recordLogin(NAME + " " + options.operation());
+        }
         switch (options.operation()) {
             case "join" -> new Join(paths, cman, environment, err).run(options);
             case "leave" -> {

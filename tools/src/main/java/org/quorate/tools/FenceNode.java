@@ -24,6 +24,7 @@ import org.quorate.tools.fence.FenceAction;
 import org.quorate.tools.fence.FenceClaim;
 import org.quorate.tools.fence.LocalAgents;
 import org.quorate.tools.fence.WaitNotice;
+import org.quorate.tools.given.GivenCommands;
 
 /** {@code fence_node}: cuts a node off by hand. fence_node(8). */
 public final class FenceNode {
@@ -97,6 +98,9 @@ public final class FenceNode {
                 }, err);
                 if (line.has('S')) {
                     return powered(node.get(), action.powered(action.methods(line.value('m'))), reasons);
+                }
+                if (!line.has('U')) {
+                    new GivenCommands(Paths.ofSystem()).recordLogin("fence_node");
                 }
                 result = line.has('U') ? action.unfence() : alone(cman, action, line.value('m'));
             }

@@ -10,21 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Questions that run side by side, and share one time limit. */
-final class TimedRound {
+public final class TimedRound {
     private final long deadline;
 
-    TimedRound(Duration limit) {
+    /** Begins the time. */
+    public TimedRound(Duration limit) {
         deadline = System.nanoTime() + limit.toNanos();
     }
 
-    <T> Future<T> start(Callable<T> question) {
+    /** Asks a question on a thread of its own. */
+    public <T> Future<T> start(Callable<T> question) {
         var task = new FutureTask<>(question);
         Thread.ofVirtual().name("readiness").start(task);
         return task;
     }
 
     /** Empty if it has failed or is late. */
-    <T> Optional<T> result(Future<T> answer) {
+    public <T> Optional<T> result(Future<T> answer) {
         try {
             return Optional.of(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException | TimeoutException unanswered) {

@@ -12,6 +12,7 @@ import org.quorate.cman.core.state.MembershipEffect.ReadConfiguration;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 
 /** The time-limited wait of a node that was not admitted. */
@@ -43,7 +44,8 @@ final class AdmissionWait {
         boolean hopeless = newRefusal.remedy() == Remedy.NONE
                 || newRefusal.remedy() == Remedy.UPDATE && !now.isBefore(since.plus(patience));
         if (hopeless) {
-            return List.of(new Die("this node is not admitted to the cluster: " + newRefusal.why(), false));
+            return List.of(new Die(Ground.REFUSED, "this node is not admitted to the cluster: " + newRefusal.why(),
+                    false));
         }
         var effects = new ArrayList<MembershipEffect>();
         if (!known) {

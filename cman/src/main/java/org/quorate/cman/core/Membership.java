@@ -40,6 +40,7 @@ import org.quorate.cman.core.watchdog.DiskMastery;
 import org.quorate.cman.core.watchdog.MembershipLease;
 import org.quorate.cman.core.watchdog.ResetWaits;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.pulse.Pulse;
@@ -260,8 +261,8 @@ public final class Membership {
             case CmanMessage.LeaveHeard(var incarnation) -> departing.heardBy(from, incarnation, now);
             case CmanMessage.Kill(var node, var by, var why) when ordering.isMember(from)
                     && node.equals(me.self().id()) ->
-                List.of(new Die("killed by node " + by + (why.isEmpty() ? " by cman_tool kill or another program"
-                        : ": " + why), !why.isEmpty()));
+                List.of(new Die(Ground.KILLED, "killed by node " + by
+                        + (why.isEmpty() ? " by cman_tool kill or another program" : ": " + why), !why.isEmpty()));
             case CmanMessage.Kill(var node, var by, _) -> ordering.peerOf(node)
                     .filter(_ -> ordering.isMember(from))
                     .<List<MembershipEffect>>map(peer -> List.of(new WakeAt(now.plus(KILLED_BY),
@@ -410,8 +411,8 @@ public final class Membership {
         var groups = me.groups().of(client);
         for (var group : groups) {
             if (me.groups().holds(group)) {
-                return List.of(new Die("the daemon of group " + group + " died while it held state; this node must be"
-                        + " fenced before its locks and services can be recovered"));
+                return List.of(new Die(Ground.DAEMON_DIED, "the daemon of group " + group + " died while it held"
+                        + " state; this node must be fenced before its locks and services can be recovered"));
             }
         }
         if (!groups.isEmpty()) {

@@ -24,6 +24,8 @@ import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.state.MembershipEvent.ExchangeOverdue;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
+import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.time.Moment;
 
 /**
@@ -221,7 +223,7 @@ final class Rounds {
     }
 
     private static List<MembershipEffect> out(Complaint against) {
-        return List.of(new Die("this node was removed from the cluster: " + against.why()));
+        return List.of(new Die(Ground.REMOVED, "this node was removed from the cluster: " + against.why()));
     }
 
     private List<MembershipEffect> judge(Admission admission, Moment now) {
@@ -234,7 +236,7 @@ final class Rounds {
         waiting.admitted();
         var agreement = Decision.of(admission);
         if (agreement.survivors().mustDie().stream().anyMatch(n -> n.peer().equals(me.self().peer()))) {
-            return List.of(new Die("killed by node " + agreement.survivors().judge().id()
+            return List.of(new Die(Ground.REMOVED, "killed by node " + agreement.survivors().judge().id()
                     + " because it has rejoined the cluster with existing state"));
         }
         agreed = Optional.of(agreement);
@@ -246,22 +248,23 @@ final class Rounds {
         exchange.without().forEach(complaint -> {
             var known = me.lastHeard(complaint.of());
             var name = known.map(n -> n.name().name()).orElse("a node at " + complaint.of());
-            warn(effects, complaint.of(), "removing " + name + " from the cluster: " + complaint.why());
+            warn(effects, complaint.of(), new Warn("removing " + name + " from the cluster: " + complaint.why(),
+                    known.map(_ -> new NodeSuspected(name, NodeSuspected.Sign.COMPLAINT, 0, complaint.why()))));
         });
         agreement.admission().refused().forEach((peer, refusal) -> {
-            warn(effects, peer, refusal.line());
+            warn(effects, peer, new Warn(refusal.line()));
             if (refusal.remedy() == RejectedPeer.Remedy.UPGRADE) {
                 effects.add(new SendTo(peer, new CmanMessage.Kill(refusal.node().id(), me.self().id(), refusal.why())));
             }
         });
         agreement.survivors().mustDie().forEach(node -> warn(effects, node.peer(),
-                node.name() + " must exit: it has rejoined the cluster with existing state"));
+                new Warn(node.name() + " must exit: it has rejoined the cluster with existing state")));
         return effects;
     }
 
-    private void warn(List<MembershipEffect> effects, Peer peer, String line) {
-        if (!line.equals(warned.put(peer, line))) {
-            effects.add(new Warn(line));
+    private void warn(List<MembershipEffect> effects, Peer peer, Warn warning) {
+        if (!warning.line().equals(warned.put(peer, warning.line()))) {
+            effects.add(warning);
         }
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 
 /**
@@ -62,7 +63,7 @@ final class Withdrawal {
             effects.add(new MembershipEffect.MarkState(false));
         }
         effects.add(new MembershipEffect.NoteRefusal(reason.orElseThrow()));
-        effects.add(new MembershipEffect.Die(reason.orElseThrow(), false));
+        effects.add(new MembershipEffect.Die(Ground.REFUSED, reason.orElseThrow(), false));
         return effects;
     }
 }

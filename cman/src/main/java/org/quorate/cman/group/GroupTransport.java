@@ -20,6 +20,9 @@ public interface GroupTransport extends Closeable {
     /** A member is known to have no power: it fails at once. */
     void isOff(String node);
 
+    /** For how long a member has not been heard; 0 if that is unknown. */
+    long silentMillis(String node);
+
     /** Goes on in a view of this peer alone, and returns at once. A merge that is under way may prevent it. */
     void leaveView();
 

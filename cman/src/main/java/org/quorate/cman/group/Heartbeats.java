@@ -19,6 +19,7 @@ import org.jgroups.protocols.FailureDetection;
 import org.jgroups.util.MessageBatch;
 import org.jgroups.util.NameCache;
 import org.quorate.cman.link.LinkStatus;
+import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +58,9 @@ final class Heartbeats extends FailureDetection {
     private volatile List<Address> view = List.of();
     /** Is told of each member that falls silent, long before that counts as failure. */
     private volatile Consumer<Address> whenQuiet = member -> { };
+    private volatile Consumer<NodeSuspected> whenSuspected = _ -> { };
+    /** The last sign that was told of each member in the present view. */
+    private final Map<Address, NodeSuspected.Sign> signs = new ConcurrentHashMap<>();
     private final Farewell<Address> farewell = new Farewell<>();
     /** Is told when the only other member has gone on alone. */
     private volatile Runnable whenLeft = () -> { };
@@ -117,6 +121,24 @@ final class Heartbeats extends FailureDetection {
         whenQuiet = then;
     }
 
+    void whenSuspected(Consumer<NodeSuspected> then) {
+        whenSuspected = then;
+    }
+
+    /** Tells a sign of a member's failure, with the length of its silence, unless that repeats the last one. */
+    void tellSign(Address member, NodeSuspected.Sign sign, String detail) {
+        String node = NameCache.get(member);
+        if (node != null && view.contains(member) && signs.put(member, sign) != sign) {
+            whenSuspected.accept(new NodeSuspected(node, sign, silentMillis(node), detail));
+        }
+    }
+
+    /** For how long the member of this name has not been heard; 0 if there is none. */
+    long silentMillis(String node) {
+        return silences.entrySet().stream().filter(one -> node.equals(NameCache.get(one.getKey())))
+                .mapToLong(one -> one.getValue().millis()).max().orElse(0);
+    }
+
     void whenLeft(Runnable then) {
         whenLeft = then;
     }
@@ -138,6 +160,7 @@ final class Heartbeats extends FailureDetection {
     @Override
     protected void handleViewChange(View next) {
         view = next.getMembers();
+        signs.clear();
         links.follow(others());
         var peers = view.stream().filter(member -> !member.equals(local_addr)).toList();
         tokens.follow(peers);
@@ -201,6 +224,7 @@ final class Heartbeats extends FailureDetection {
     @Override
     protected void suspect(List<Address> suspects) {
         if (!waitsForMore(silences.values(), TimeUnit.MILLISECONDS.toNanos(limitMillis))) {
+            suspects.forEach(member -> tellSign(member, NodeSuspected.Sign.SILENT, ""));
             super.suspect(suspects);
         }
     }
@@ -338,6 +362,10 @@ final class Heartbeats extends FailureDetection {
 
         synchronized boolean lasts(long limit) {
             return nanos >= limit;
+        }
+
+        synchronized long millis() {
+            return TimeUnit.NANOSECONDS.toMillis(nanos);
         }
 
         synchronized boolean isTold() {

@@ -35,6 +35,7 @@ import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.link.LinkStatus;
 import org.quorate.cman.link.SecondLink;
 import org.quorate.config.network.Transport;
+import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -202,6 +203,11 @@ public final class JGroupsGroup implements GroupTransport {
         }
     }
 
+    /** From now on, each sign of a member's failure goes to this listener, which must not block. */
+    public void whenSuspected(Consumer<NodeSuspected> then) {
+        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenSuspected(then);
+    }
+
     /** Follows the token timeout of a newer cluster.conf. A shorter one is in force once all members have it. */
     public void useToken(Duration token) {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).useToken(token);
@@ -243,6 +249,11 @@ public final class JGroupsGroup implements GroupTransport {
         if (address != null) {
             pause.send(() -> send(address, message));
         }
+    }
+
+    @Override
+    public long silentMillis(String node) {
+        return channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).silentMillis(node);
     }
 
     @Override

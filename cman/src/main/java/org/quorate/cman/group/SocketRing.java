@@ -23,6 +23,7 @@ import org.jgroups.stack.IpAddress;
 import org.jgroups.util.NameCache;
 import org.quorate.api.cman.Link;
 import org.quorate.cman.link.SecondLink;
+import org.quorate.event.ClusterEvent.NodeSuspected.Sign;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +112,7 @@ final class SocketRing extends FD_SOCK2 {
             var other = secondAddress(member);
             if (at != null && other.isPresent() && askBoth(member, at, other.get()).verdict() == ProcessCheck.DEAD
                     && members.contains(member) && !shutting_down) {
-                super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+                accuse(member, Sign.PROCESS_GONE, "");
             }
         } catch (InterruptedException anotherView) {
             Thread.currentThread().interrupt();
@@ -167,6 +168,11 @@ final class SocketRing extends FD_SOCK2 {
 
     /** Its fence device says that a member is off: all hear of it, as they would of a dead process. */
     void isOff(Address member) {
+        accuse(member, Sign.POWER_OFF, "");
+    }
+
+    private void accuse(Address member, Sign sign, String detail) {
+        heartbeats.tellSign(member, sign, detail);
         super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
     }
 
@@ -199,7 +205,7 @@ final class SocketRing extends FD_SOCK2 {
         var other = secondAddress(member);
         var both = other.map(address -> askBoth(member, at, address));
         switch (both.isPresent() ? both.get().verdict() : ask(member, at)) {
-            case DEAD -> super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+            case DEAD -> accuse(member, Sign.PROCESS_GONE, "");
             case ALIVE -> {
                 unreachable.remove(member);
                 if (both.isPresent() && !both.get().isAliveOnFirst()) {
@@ -210,7 +216,7 @@ final class SocketRing extends FD_SOCK2 {
             case UNREACHABLE -> {
                 if (hasNoTcp(member, at.getIpAddress())) {
                     accused.add(member);
-                    super.broadcastSuspectMessage(new ArrayList<>(List.of(member)));
+                    accuse(member, Sign.COMPLAINT, "it answers on no TCP port");
                 }
                 Thread.sleep(token());
                 watchAgain(member);

@@ -13,6 +13,7 @@ import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 
 /** A stand-in for a cmand of a release that is too old. It reports, hears goodbyes, and can be killed. */
 final class OldNode {
@@ -41,7 +42,8 @@ final class OldNode {
             case Received(var from, CmanMessage.Leaving(var goodbye)) -> List.of(
                     new MembershipEffect.Warn("hears the goodbye of " + goodbye.name()),
                     new MembershipEffect.SendTo(from, new CmanMessage.LeaveHeard(goodbye.left())));
-            case Received(_, CmanMessage.Kill(_, _, var why)) -> List.of(new MembershipEffect.Die("killed: " + why));
+            case Received(_, CmanMessage.Kill(_, _, var why)) ->
+                    List.of(new MembershipEffect.Die(Ground.KILLED, "killed: " + why));
             default -> List.of();
         };
     }

@@ -2,7 +2,8 @@ package org.quorate.event.incident;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.event.EventBytes;
+import java.util.stream.Collectors;
+import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.wire.internal.NodeEvents;
 
 /**
@@ -33,15 +34,22 @@ public record History(List<HistoryEvent> events, List<Incident> incidents, List<
 
     /** Merges the nodes' records. The first node's clock counts. */
     public static History of(List<NodeEvents> records) {
-        var merge = new Merge();
-        records.forEach(one -> merge.add(one.node(), one.aheadMillis(), EventBytes.read(one.events())));
-        return of(merge.events(), records.stream().map(one -> new Source(one.node(), one.problem(), one.aheadMillis(),
-                one.fromMillis() == 0 ? 0 : one.fromMillis() - one.aheadMillis())).toList());
+        return of(Merge.of(records), records.stream().map(one -> new Source(one.node(), one.problem(),
+                one.aheadMillis(), one.fromMillis() == 0 ? 0 : one.fromMillis() - one.aheadMillis())).toList());
     }
 
-    /** Groups events that are merged and sorted already. */
+    /**
+     * Groups events that are merged and sorted already. A node that was cut off has recorded the loss of the other
+     * side's services, which ran on; those events are left out.
+     */
     public static History of(List<HistoryEvent> events, List<Source> sources) {
-        return new History(events, Grouping.of(events), sources);
+        var incidents = Grouping.of(events);
+        var untrue = incidents.stream().filter(one -> one.kind() == Incident.Kind.NODE_LOST)
+                .flatMap(loss -> loss.events().stream().filter(one -> one.event() instanceof ServiceChanged change
+                        && change.step() == ServiceChanged.Step.LOST && !loss.subjects().contains(change.node())))
+                .collect(Collectors.toSet());
+        return untrue.isEmpty() ? new History(events, incidents, sources)
+                : of(events.stream().filter(one -> !untrue.contains(one)).toList(), sources);
     }
 
     /** The latest incident in which a node or a service has failed. */

@@ -12,8 +12,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent;
+import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
+import org.quorate.wire.internal.NodeEvents;
 
 /**
  * Joins the records of several nodes, so that each event stands once and by the clock of the first node.
@@ -42,11 +45,28 @@ final class Merge {
     /** An event with the nodes that have seen it, and the nodes whose records have it. */
     private record Entry(long atMillis, ClusterEvent event, SortedSet<String> nodes, Set<String> holders) {}
 
-    /** Adds the record that one node holds, with its copies of other nodes' events. */
-    void add(String holder, long aheadMillis, List<Recorded> record) {
+    private Merge() {}
+
+    /** The events by time. Those of one millisecond keep the order of their record. */
+    static List<HistoryEvent> of(List<NodeEvents> records) {
+        var merge = new Merge();
+        // A copy has a less exact time, so it counts only if its original is missing.
+        var copies = new ArrayList<Runnable>();
+        for (var record : records) {
+            var own = EventBytes.read(record.events()).stream().distinct()
+                    .collect(Collectors.partitioningBy(one -> one.node().equals(record.node())));
+            merge.add(record.node(), record.aheadMillis(), own.get(true));
+            copies.add(() -> merge.add(record.node(), record.aheadMillis(), own.get(false)));
+        }
+        copies.forEach(Runnable::run);
+        return merge.entries.stream().sorted(Comparator.comparingLong(Entry::atMillis))
+                .map(one -> new HistoryEvent(one.atMillis(), List.copyOf(one.nodes()), one.event())).toList();
+    }
+
+    private void add(String holder, long aheadMillis, List<Recorded> record) {
         var skews = new TreeMap<Long, Long>();
         var fresh = new ArrayList<Recorded>();
-        for (var one : record.stream().distinct().toList()) {
+        for (var one : record) {
             long at = one.atMillis() - aheadMillis;
             find(one, at, holder).ifPresentOrElse(known -> {
                 known.nodes().add(one.node());
@@ -81,11 +101,5 @@ final class Merge {
         near.sort(null);
         return near.getFirst() >= LEAST_SKEW_MILLIS ? near.getFirst()
                 : near.getLast() <= -LEAST_SKEW_MILLIS ? near.getLast() : 0;
-    }
-
-    /** The events by time. Those of one millisecond keep the order of their record. */
-    List<HistoryEvent> events() {
-        return entries.stream().sorted(Comparator.comparingLong(Entry::atMillis))
-                .map(one -> new HistoryEvent(one.atMillis(), List.copyOf(one.nodes()), one.event())).toList();
     }
 }

@@ -47,13 +47,9 @@ final class Outages {
             case STOPPING, FAILED, STOP_FAILED ->
                     open.putIfAbsent(change.service(), new Begun(group, change.node(), atMillis));
             case LOST -> {
-                // The loser of a fence race has also recorded the loss of the winner's services, which ran on.
-                if (!group.is(Incident.Kind.NODE_LOST) || group.subjects().contains(change.node())) {
-                    long heard = lastHeard.computeIfAbsent(group, this::lastHeard)
-                            .getOrDefault(change.node(), atMillis);
-                    open.merge(change.service(), new Begun(group, change.node(), heard),
-                            (earlier, _) -> new Begun(group, earlier.from(), Math.min(earlier.atMillis(), heard)));
-                }
+                long heard = lastHeard.computeIfAbsent(group, this::lastHeard).getOrDefault(change.node(), atMillis);
+                open.merge(change.service(), new Begun(group, change.node(), heard),
+                        (earlier, _) -> new Begun(group, earlier.from(), Math.min(earlier.atMillis(), heard)));
             }
             case STARTED -> end(change.service(), change.node(), atMillis);
             case STARTING, STOPPED, DISABLED, START_FAILED, PART_FAILED, FROZEN, THAWED -> {

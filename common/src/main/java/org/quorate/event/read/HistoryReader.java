@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.quorate.event.incident.History;
+import org.quorate.event.incident.HistoryEvent;
 import org.quorate.event.incident.Incident;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
@@ -37,8 +38,8 @@ public record HistoryReader(Paths paths, String program) {
 
     /** The same with a time limit for the nodes. */
     public History since(long sinceMillis, Duration limit) throws IOException {
-        return ask(new InternalRequest.EventsQuery(System.currentTimeMillis() - sinceMillis, limit.toMillis(), false),
-                limit.plus(LIMIT));
+        long age = System.currentTimeMillis() - sinceMillis;
+        return ask(new InternalRequest.EventsQuery(age, limit.toMillis(), false, ""), limit.plus(LIMIT));
     }
 
     /**
@@ -47,8 +48,18 @@ public record HistoryReader(Paths paths, String program) {
      */
     public Optional<Incident> latestFault(Duration limit) {
         try {
-            return ask(new InternalRequest.EventsQuery(RECENT.toMillis(), limit.toMillis() / 2, true), limit)
+            return ask(new InternalRequest.EventsQuery(RECENT.toMillis(), limit.toMillis() / 2, true, ""), limit)
                     .latestFault();
+        } catch (IOException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** The last failure that an agent of a service has reported; empty too if ccsd gives no answer in time. */
+    public Optional<HistoryEvent> lastFailure(String service, Duration limit) {
+        try {
+            return ask(new InternalRequest.EventsQuery(System.currentTimeMillis(), limit.toMillis() / 2, true, service),
+                    limit).events().reversed().stream().findFirst();
         } catch (IOException unanswered) {
             return Optional.empty();
         }

@@ -8,7 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.Recorded;
+import org.quorate.system.Boot;
 import org.quorate.system.Paths;
+import org.quorate.system.Version;
 
 /**
  * Takes events for this node's record, from any thread of a process of root. It never fails and never waits for a
@@ -20,6 +22,7 @@ public final class EventRecorder {
     private static final int RESERVED = 512;
     /** Gathers the events of a burst into one batch, and leaves the processor to the burst's own work. */
     private static final Duration GATHERING = Duration.ofMillis(50);
+    private static final Duration BEFORE_RESET = Duration.ofMillis(100);
 
     private final EventSpool spool;
     /** Keeps the batches in order, and makes {@link #flush} wait for one that is under way. */
@@ -50,17 +53,37 @@ public final class EventRecorder {
         flush();
     }
 
-    /** Writes the waiting events into the spool, and says whether that has succeeded. */
-    public boolean flush() {
+    /** Records the start of the calling daemon. */
+    public void recordStart(String daemon) {
+        String boot;
+        try {
+            boot = Boot.ofUserSpace();
+        } catch (IOException noProc) {
+            boot = "";
+        }
+        record(new ClusterEvent.DaemonStarted(daemon, Version.NUMBER, boot));
+    }
+
+    /** Records an event just before the machine is reset. ccsd gets a moment to store it and to send its copies. */
+    public void recordLast(ClusterEvent event) {
+        recordNow(event);
+        try {
+            Thread.sleep(BEFORE_RESET);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Writes the waiting events into the spool. */
+    public void flush() {
         writing.lock();
         try {
             var batch = take();
             if (!batch.isEmpty()) {
                 spool.add(batch);
             }
-            return true;
-        } catch (IOException notRootOrNoMemory) {
-            return false;
+        } catch (IOException | IllegalArgumentException unrecordable) {
+            // The caller is not root, or /run is full. No work may fail for the sake of its record.
         } finally {
             writing.unlock();
         }

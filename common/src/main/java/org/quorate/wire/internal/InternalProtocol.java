@@ -31,6 +31,7 @@ public final class InternalProtocol {
                     .with(FIRST + 13, InternalRequest.SetValue.class)
                     .with(FIRST + 20, InternalRequest.EventsQuery.class)
                     .with(FIRST + 21, InternalRequest.KeepEvents.class)
+                    .with(FIRST + 22, InternalRequest.OwnEventsQuery.class)
                     .with(FIRST + 40, InternalRequest.MarginsQuery.class)
                     .with(FIRST + 41, InternalRequest.PeaksSeen.class)
                     .with(FIRST + 42, InternalRequest.LimitsQuery.class)

@@ -62,7 +62,7 @@ public sealed interface InternalReply {
     /**
      * The nodes' records of events, that of the answering node first.
      *
-     * @param clockMillis that node's wall clock when it got the query
+     * @param clockMillis that node's wall clock when it answered
      */
     record Events(long clockMillis, List<NodeEvents> nodes) implements InternalReply {
         public Events {

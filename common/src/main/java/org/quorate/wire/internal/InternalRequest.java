@@ -60,13 +60,21 @@ public sealed interface InternalRequest {
     record LimitsQuery(List<Timed> calls) implements InternalRequest {}
 
     /**
-     * Asks ccsd for {@link InternalReply.Events}: the local one for the cluster, another node's for its own record.
+     * Asks the local ccsd for the {@link InternalReply.Events} of the cluster.
      *
      * @param ageMillis   how far to look back; the nodes' clocks may differ
      * @param limitMillis a node that takes longer is left out
-     * @param brief       whether only a few members are asked, and only for their latest events
+     * @param brief       whether only a few members are asked, and only the time of the latest fault is returned
+     * @param service     if not empty, a brief answer has the failures of this service instead
      */
-    record EventsQuery(long ageMillis, long limitMillis, boolean brief) implements InternalRequest {}
+    record EventsQuery(long ageMillis, long limitMillis, boolean brief, String service) implements InternalRequest {
+        public EventsQuery {
+            service = service == null ? "" : service;
+        }
+    }
+
+    /** Asks another node's ccsd for its own {@link InternalReply.Events}, at most so many bytes of each series. */
+    record OwnEventsQuery(long ageMillis, long limitMillis, int mostBytes) implements InternalRequest {}
 
     /**
      * Gives another node's ccsd copies of events, and is answered with an empty {@link InternalReply.Events}.

@@ -29,7 +29,7 @@ public final class KnownNodes {
     }
 
     /** The methods against a node, in their order; none for one that was never configured here. */
-    List<FenceMethod> methods(String node) {
+    public List<FenceMethod> methods(String node) {
         var known = nodes.get(node);
         return known == null ? List.of() : known.methods();
     }

@@ -15,6 +15,7 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.event.ClusterEvent;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
 import org.quorate.fenced.core.state.FenceEffect.Weight;
@@ -47,6 +48,7 @@ public final class MethodRuns implements Closeable {
     private final KnownNodes nodes;
     private final PlugHandover handover;
     private final ProofFiles proofs;
+    private final Consumer<ClusterEvent> record;
     private final Map<Long, MethodRun> running = new ConcurrentHashMap<>();
     private final Map<AskPower, StatusCheck> asking = new ConcurrentHashMap<>();
     /** For each victim, the plugs that a failed attempt has switched off. The next attempt may switch them on. */
@@ -60,7 +62,9 @@ public final class MethodRuns implements Closeable {
     private final PendingOrders pending = new PendingOrders();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
-    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs) {
+    public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs,
+            Consumer<ClusterEvent> record) {
+        this.record = record;
         this.proofs = proofs;
         this.catalogue = catalogue;
         this.nodes = nodes;
@@ -108,6 +112,9 @@ public final class MethodRuns implements Closeable {
                     pending.forget(what.victim());
                 }
                 outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
+                if (outcome.success() || what.weight() != Weight.DEBUG) {
+                    record.accept(run.event(what.level(), method.get().name(), outcome, false));
+                }
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
                 if (outcome.success() && !outcome.leftOff()) {
                     run.took(false).filter(_ -> timed).ifPresent(took -> then.accept(new FenceEvent.MethodTimed(

@@ -291,6 +291,11 @@ public final class Services {
         return waits.answer(question);
     }
 
+    /** The name of a node by the configuration in use. */
+    public String nameOf(int node) {
+        return context.nameOf(node);
+    }
+
     /** The state that this manager shares with the others, for predictions. */
     public ManagerSnapshot snapshot() {
         return ManagerSnapshot.of(context);
@@ -331,6 +336,7 @@ public final class Services {
     }
 
     private void install(Epoch epoch) {
+        context.steps().installed(epoch);
         agreement.install(epoch);
         failed.installed(epoch);
         handsOff.switchedOff().installed(epoch);
@@ -374,6 +380,8 @@ public final class Services {
             }
             case GroupMessage.Handled(var what) -> events.handled(what);
             case GroupMessage.Decided(var service, long number, var last) -> {
+                last.stream().filter(one -> one.number() > context.history().number(service))
+                        .forEach(one -> context.steps().decided(service, one));
                 context.history().add(service, last);
                 context.history().reached(service, number);
             }

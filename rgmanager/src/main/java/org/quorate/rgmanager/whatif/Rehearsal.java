@@ -448,6 +448,7 @@ final class Rehearsal {
                     ServicesEffect.AnswerFacts _, ServicesEffect.AnswerResources _,
                     ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
+                    ServicesEffect.RecordEvent _,
                     ServicesEffect.CleanedUp _, ServicesEffect.End _ -> { /* no core waits for these */ }
         }
     }

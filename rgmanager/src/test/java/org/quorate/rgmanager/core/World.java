@@ -269,7 +269,8 @@ public final class World {
                 }
             }
             case ServicesEffect.Notify notice -> notices.add(notice.variables().get("event_text"));
-            case ServicesEffect.Publish _, ServicesEffect.WriteDump _ -> { /* nobody has subscribed */ }
+            case ServicesEffect.Publish _, ServicesEffect.WriteDump _,
+                    ServicesEffect.RecordEvent _ -> { /* nobody has subscribed */ }
             case ServicesEffect.RunScript(long number, _, _, _) -> agents.runScript(node, number);
             case ServicesEffect.TellScript(long number, _) -> agents.runScript(node, number);
             case ServicesEffect.EndScript _ -> { /* it says nothing more that is heard */ }

@@ -323,7 +323,8 @@ public final class Rgmanager {
                     process.at(node.now(), () -> on(new ServicesEvent.ScriptEnded(number, 1)));
             case ServicesEffect.Say say when say.line().contains(DECLARED_GONE) -> endBy(say.line());
             case ServicesEffect.Publish _, ServicesEffect.Say _, ServicesEffect.TellScript _,
-                    ServicesEffect.EndScript _, ServicesEffect.WriteDump _, ServicesEffect.Notify _ -> { }
+                    ServicesEffect.EndScript _, ServicesEffect.WriteDump _, ServicesEffect.Notify _,
+                    ServicesEffect.RecordEvent _ -> { }
             case ServicesEffect.WakeAt(var when, var event) -> process.at(when, () -> on(event));
             case ServicesEffect.Reboot _ -> node.reboot();
             case ServicesEffect.End end -> {

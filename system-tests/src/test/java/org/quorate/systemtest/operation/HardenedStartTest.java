@@ -59,7 +59,8 @@ class HardenedStartTest {
 
         assertThat(on(1, "ip address")).doesNotContain("::30/");
         assertThat(on(2, "ip route get 192.168.100.21")).contains("src fd77:100::22 ");
-        assertThat(on(1, "quorate history")).contains("node2").doesNotContain("left out");
+        assertThat(on(1, "quorate history")).contains("node2 joined").doesNotContain("left out");
+        assertThat(on(1, "quorate history --logs")).contains("node2").doesNotContain("left out");
         assertThat(on(2, "journalctl -u ssh")).contains("for admin").doesNotContain("authenticating user root");
     }
 

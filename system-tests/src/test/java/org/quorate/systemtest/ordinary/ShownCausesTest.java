@@ -55,7 +55,7 @@ class ShownCausesTest extends OnDrilledCluster {
     void aRefusedKeyIsNamedWithItsRemedy() {
         sh(node(3), "mv /root/.ssh/authorized_keys /root/keys");
         try {
-            assertThat(screen("quorate history")).containsPattern(
+            assertThat(screen("quorate history --logs")).containsPattern(
                     "node3 is left out: \\S+ Permission denied \\S+ Install your key there with ssh-copy-id");
         } finally {
             sh(node(3), "mv /root/keys /root/.ssh/authorized_keys");

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.event.ClusterEvent.Ordered;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.FenceAgentProcess;
@@ -81,10 +83,15 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
      * off already.
      */
     public Result fence(List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
+        var recorder = new EventRecorder(Paths.ofSystem());
+        if (!methods.isEmpty()) {
+            recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", System.getProperty("user.name"), ""));
+        }
         for (int method : methods) {
             var devices = node.methods().get(method).devices();
             var run = prepare(method, devices);
             var outcome = watch(run, devices, () -> run.fence(new HashSet<>()));
+            recorder.recordNow(run.event(method + 1, node.methods().get(method).name(), outcome, true));
             outcome.warning().ifPresent(warning -> err.println(node.name() + " " + warning));
             if (outcome.success() && !outcome.leftOff()) {
                 hit.accept(new Hit(method, run));

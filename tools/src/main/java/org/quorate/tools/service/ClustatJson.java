@@ -33,6 +33,11 @@ public final class ClustatJson {
 
     /** All of it. */
     public String document() {
+        return documentWith(Map.of());
+    }
+
+    /** The same with further fields at its end. */
+    public String documentWith(Map<String, Object> more) {
         var status = view.status();
         var document = new LinkedHashMap<>(object(
                 "version", VERSION,
@@ -44,6 +49,7 @@ public final class ClustatJson {
                 "services", view.services().orElse(List.of()).stream().filter(s -> wanted.services()
                         && wanted.service().map(s.name().text()::equals).orElse(true)).map(this::service).toList()));
         explanation.ifPresent(e -> document.put("why", why(e)));
+        document.putAll(more);
         return JsonText.of(document);
     }
 

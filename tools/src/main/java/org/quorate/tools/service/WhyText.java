@@ -2,11 +2,15 @@ package org.quorate.tools.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.event.EventText;
+import org.quorate.event.incident.HistoryEvent;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
+import org.quorate.tools.cli.Table;
 import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
 
@@ -30,10 +34,17 @@ public final class WhyText {
 
     /** All of it. */
     public String text(Wording wording) {
+        return text(wording, Optional.empty());
+    }
+
+    /** The same with the service's last failure, by the record of events. */
+    public String text(Wording wording, Optional<HistoryEvent> failure) {
         state(explanation.record());
         if (!explanation.waitsFor().isEmpty()) {
             line("Waits for:   %s", explanation.waitsFor());
         }
+        failure.ifPresent(one -> line("\nLast failure, at %s:\n  %s", times.numeric(one.atMillis() / 1000),
+                Table.printable(EventText.of(one.event()))));
         text.append("\nScores:\n");
         int width = explanation.nodes().stream().mapToInt(n -> n.name().length()).max().orElse(1);
         explanation.nodes().forEach(n -> line("  %-" + width + "s  %-7s  %-7s  %s", n.name(),

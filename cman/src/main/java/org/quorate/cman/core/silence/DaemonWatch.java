@@ -23,6 +23,7 @@ import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEffect.TellClient;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.Keepers;
 import org.quorate.wire.pulse.Pulse;
@@ -100,7 +101,7 @@ public final class DaemonWatch {
             case CmanMessage.Awaits(var daemon) -> find(daemon).ifPresent(one -> one.awaited(now));
             // The agreement proves that somebody is left to take over, and has the reason in its log.
             case CmanMessage.RemovalAgreed() -> own(now).filter(this::hasToGo).findFirst()
-                    .ifPresent(one -> effects.add(new MembershipEffect.Die(one.line())));
+                    .ifPresent(one -> effects.add(new MembershipEffect.Die(Ground.DAEMON_SILENT, one.line())));
         }
         return effects;
     }

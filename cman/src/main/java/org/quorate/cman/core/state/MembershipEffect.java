@@ -1,11 +1,14 @@
 package org.quorate.cman.core.state;
 
+import java.util.Optional;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 import org.quorate.wire.pulse.WatchedDaemon;
@@ -54,9 +57,9 @@ public sealed interface MembershipEffect {
      *
      * @param rejoins whether the node comes back by itself if it is not fenced; not where a person has to act first
      */
-    record Die(String why, boolean rejoins) implements MembershipEffect {
-        public Die(String why) {
-            this(why, true);
+    record Die(Ground ground, String why, boolean rejoins) implements MembershipEffect {
+        public Die(Ground ground, String why) {
+            this(ground, why, true);
         }
 
         @Override
@@ -122,6 +125,14 @@ public sealed interface MembershipEffect {
         }
     }
 
-    /** Worth a warning. */
-    record Warn(String line) implements MembershipEffect {}
+    /**
+     * Worth a warning.
+     *
+     * @param sign for the record of events, if the warning tells of a member's failure
+     */
+    record Warn(String line, Optional<ClusterEvent.NodeSuspected> sign) implements MembershipEffect {
+        public Warn(String line) {
+            this(line, Optional.empty());
+        }
+    }
 }

@@ -11,6 +11,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 
 /**
@@ -146,7 +147,7 @@ public final class WatchdogGuard {
             answers.clear();
         } else if (isCurrent() && device == Device.FAILED && opened && me.groups().mayLock() && !locking) {
             // The lock daemons of all nodes would wait for this answer.
-            effects.add(new MembershipEffect.Die("this node cannot take locks again: " + problem));
+            effects.add(new MembershipEffect.Die(Ground.WATCHDOG, "this node cannot take locks again: " + problem));
         }
     }
 

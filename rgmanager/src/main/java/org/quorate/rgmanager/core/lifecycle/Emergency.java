@@ -55,8 +55,10 @@ public final class Emergency {
         peerCalls.forget();
         reconfiguration.giveUp();
         context.records().all().stream().map(VersionedRecord::record).filter(r -> r.owner() == context.self())
-                .filter(r -> !left.contains(r.name())).forEach(r ->
-                new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why));
+                .filter(r -> !left.contains(r.name())).forEach(r -> {
+                    new Decisions(context).tell(r.name(), "stop on " + context.nameOf(context.self()), why);
+                    context.steps().abandoned(r.name(), why);
+                });
         var running = context.records().where(one -> left.contains(one.record().name()));
         sync.forget();
         running.forEach(context.records()::merge);

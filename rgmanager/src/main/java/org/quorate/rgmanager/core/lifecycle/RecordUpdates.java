@@ -71,6 +71,7 @@ public final class RecordUpdates {
         boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
             context.history().add(service, write.decided());
+            context.steps().written(before, write);
             stateLog.of(before, write, from == context.self()).forEach(context::put);
             if (!context.configuration().replicated().isInstance(service)) {
                 context.put(new ServicesEffect.Publish(Replication.summary(context, service)));

@@ -53,6 +53,7 @@ public final class CoreContext implements MasterView {
     private final RunningAgents calls = new RunningAgents(this);
     private final ReplicatedRecords records;
     private final DecisionHistory history = new DecisionHistory();
+    private final ServiceSteps steps = new ServiceSteps(this);
     private final AttributeTable attributes;
     /** {@link #usedCapacity} of the nodes that it was asked for; cleared when a service with needs changes. */
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
@@ -274,6 +275,10 @@ public final class CoreContext implements MasterView {
     /** What was decided lately; for those who ask, and for nothing else. */
     public DecisionHistory history() {
         return history;
+    }
+
+    public ServiceSteps steps() {
+        return steps;
     }
 
     /** Whether all members hold the same records, so that they may be written. */

@@ -47,6 +47,7 @@ public final class Decisions {
         context.say(Weight.EVENT, "Service " + service + ": " + what + ": " + why);
         var decision = decision(service, context.self(), kind, what, why, context.wallSeconds());
         context.history().add(service, List.of(decision));
+        context.steps().decided(service, decision);
         if (context.agreed()) {
             context.tell(new GroupMessage.Decided(service, decision.number(), List.of(decision)));
         }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.event.ClusterEvent;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AgentView;
@@ -263,6 +264,14 @@ public sealed interface ServicesEffect {
 
     /** A client is to get the states of the resources. */
     record AnswerResources(long client, List<ResourceFact> all) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
+    /** An event is to go into the node's record; nothing waits for that. */
+    record RecordEvent(ClusterEvent event) implements ServicesEffect {
         @Override
         public String line() {
             return "";

@@ -10,6 +10,7 @@ import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.tools.cli.Table;
+import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.service.SettleWait;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -96,7 +97,8 @@ public final class ChangeOptions {
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }
-        var end = new ChangeRun(dryRun, force, undoes, paths, progress()).run(change, noWait ? Optional.empty()
+        var run = new ChangeRun(dryRun, force, undoes, paths, progress());
+        var end = run.run(recorded(change, paths), noWait ? Optional.empty()
                 : Optional.of(touched -> new ChangeWatch(paths, wait, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() == 0) {
             progress().println(end.message());
@@ -108,5 +110,13 @@ public final class ChangeOptions {
             spec.commandLine().getOut().flush();
         }
         return end.result().exitStatus();
+    }
+
+    /** The same change, which enters the record of events if the gate lets it act. */
+    private PlannedChange recorded(PlannedChange change, Paths paths) {
+        return !change.changes() ? change : new PlannedChange(change.effect(), true, change.settles(), out -> {
+            new GivenCommands(paths).record(spec.qualifiedName());
+            change.action().run(out);
+        }, change.undo(), change.goal());
     }
 }

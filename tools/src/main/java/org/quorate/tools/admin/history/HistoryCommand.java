@@ -1,33 +1,37 @@
 package org.quorate.tools.admin.history;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.config.xml.Problem;
+import org.quorate.event.EventText;
+import org.quorate.event.incident.History;
+import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.WrongInput;
-import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.cli.ClockText;
-import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.service.Seconds;
+import org.quorate.wire.internal.NodeEvents;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command line of {@code quorate history}, which asks all nodes for their logs. */
-@Command(name = "history", description = "Tell what has happened, in one timeline from the logs of all nodes.")
+/** The command line of {@code quorate history}, which reads the logs for the times that have no record. */
+@Command(name = "history", description = "Tell what has happened in the cluster, incident by incident.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final int INCOMPLETE = 3;
-    private static final Duration LIMIT = Duration.ofMinutes(1);
+    /** The daemons log their start before they record anything. */
+    private static final long LEAD_MS = 60_000;
     private static final long SKEW_MS = 1000;
 
     @Spec
@@ -37,8 +41,8 @@ public final class HistoryCommand implements Callable<Integer> {
             description = "Such as 30m, 2d or '2030-01-31 03:00'; 24h by default.")
     private String since = "24h";
 
-    @Option(names = {"-v", "--verbose"}, description = "Also show what the daemons log at each start and update.")
-    private boolean verbose;
+    @Option(names = {"--logs", "-v", "--verbose"}, description = "Show the logs of all nodes instead, merged by ssh.")
+    private boolean onlyLogs;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -48,49 +52,57 @@ public final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        long began = System.currentTimeMillis();
-        String script = "quorate probe-history " + (verbose ? "--verbose " : "")
-                + sinceMs(since, began, ZoneId.systemDefault());
-        var nodes = Names.ofActive(Paths.ofSystem()).nodes();
-        var results = NodeShell.inParallel(nodes, node -> new NodeShell(node).run(script, "", LIMIT));
-        long ended = System.currentTimeMillis();
-        var entries = new TreeMap<String, List<LogEntry>>();
+        var paths = Paths.ofSystem();
+        long sinceMs = sinceMs(since, System.currentTimeMillis(), ZoneId.systemDefault());
         var notes = new ArrayList<String>();
-        for (int at = 0; at < nodes.size(); at++) {
-            String node = nodes.get(at);
-            var result = results.get(at);
-            if (result.success()) {
-                entries.put(node, result.out().lines().flatMap(line -> LogEntry.ofSent(line).stream()).toList());
-                result.out().lines().flatMap(line -> note(node, line, began, ended).stream()).forEach(notes::add);
-            } else {
-                notes.add(node + " is left out: " + result.reason());
+        var recorded = onlyLogs ? Optional.<History>empty() : recorded(paths, sinceMs, notes);
+        var history = recorded.orElse(History.NONE);
+        var logsUntil = new LinkedHashMap<String, Long>();
+        if (recorded.isEmpty()) {
+            Names.ofActive(paths).nodes().forEach(node -> logsUntil.put(node, Long.MAX_VALUE));
+        }
+        boolean beforeRecord = !history.sources().isEmpty()
+                && LogProbe.hasEntries(paths, sinceMs, history.sources().getFirst().fromMillis() - LEAD_MS);
+        boolean complete = true;
+        for (var source : history.sources()) {
+            if (source.problem().equals(NodeEvents.NO_RECORD)) {
+                logsUntil.put(source.node(), Long.MAX_VALUE);
+            } else if (!source.problem().isEmpty()) {
+                notes.add(source.node() + " is left out" + (source.fromMillis() == 0 ? ": " : " in part: ")
+                        + source.problem());
+                complete = false;
+            } else if (beforeRecord && source.fromMillis() > sinceMs) {
+                logsUntil.put(source.node(), source.fromMillis());
+            }
+            if (Math.abs(source.aheadMillis()) >= SKEW_MS) {
+                notes.add("the clock of " + source.node() + " is " + EventText.time(Math.abs(source.aheadMillis()))
+                        + (source.aheadMillis() > 0 ? " ahead" : " behind") + "; its events have this node's time");
             }
         }
-        print(Incidents.of(entries), notes);
-        return entries.size() == nodes.size() ? 0 : INCOMPLETE;
+        var logs = NodeLogs.fetch(sinceMs, logsUntil);
+        notes.addAll(logs.notes());
+        print(history, logs.merged(), notes);
+        return complete && logs.complete() ? 0 : INCOMPLETE;
     }
 
-    private static Optional<String> note(String node, String line, long began, long ended) {
-        if (line.matches(LogProbe.CLOCK + "\\d{1,18}")) {
-            long clock = Long.parseLong(line.substring(LogProbe.CLOCK.length()));
-            long skew = clock - Math.clamp(clock, began, ended);
-            return Optional.of("the clock of " + node + " is at least " + Math.abs(skew) / 1000 + " s "
-                    + (skew > 0 ? "ahead" : "behind") + ", so its events are out of order")
-                    .filter(_ -> Math.abs(skew) >= SKEW_MS);
+    private static Optional<History> recorded(Paths paths, long sinceMs, List<String> notes) {
+        try {
+            return Optional.of(new HistoryReader(paths, "quorate").since(sinceMs));
+        } catch (IOException unanswered) {
+            notes.add("this node's ccsd gives no record of events, so the logs are shown");
+            return Optional.empty();
         }
-        return Optional.of("only the last " + LogProbe.MOST_ENTRIES + " entries of " + node + " are shown")
-                .filter(_ -> line.equals(LogProbe.CUT));
     }
 
-    private void print(Incidents incidents, List<String> notes) {
+    private void print(History history, MergedLogs logs, List<String> notes) {
         var out = spec.commandLine().getOut();
         if (json) {
-            out.print(JsonText.of(JsonText.object("events", incidents.events().stream().map(one -> JsonText.object(
-                    "atMs", one.entry().atMs(), "nodes", List.copyOf(one.nodes()), "daemon", one.entry().daemon(),
-                    "level", one.entry().level(), "text", one.entry().text())).toList(), "notes", notes)));
+            out.print(new HistoryJson(history, logs, notes).document());
         } else {
-            out.println(incidents.events().isEmpty() ? "Nothing was logged in that time."
-                    : String.join("\n", incidents.lines(ClockText.local())));
+            String text = Stream.of(logs.lines(ClockText.local()), new HistoryText(history, ClockText.local()).lines())
+                    .filter(lines -> !lines.isEmpty()).map(lines -> String.join("\n", lines))
+                    .collect(Collectors.joining("\n\n"));
+            out.println(text.isEmpty() ? "Nothing was logged in that time." : text);
         }
         out.flush();
         notes.forEach(note -> spec.commandLine().getErr().println("quorate history: " + note));

@@ -13,22 +13,6 @@ record LogEntry(long atMs, String daemon, String level, String text) {
     private static final Pattern LOGGED =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d\\.\\d{3}) (\\w+) (INFO|WARN|ERROR) +(.*)");
     private static final Pattern SENT = Pattern.compile("entry (\\d{1,18}) (\\w+) (\\w+) (.*)");
-    /**
-     * The lines of each start, epoch and update. The logs of earlier releases have no field for that, and a line that
-     * is reworded is merely shown.
-     */
-    private static final Pattern ROUTINE = Pattern.compile(String.join("|",
-            "dlmd .*", "\\w+ this node is (\\S+ at |the event master).*",
-            "\\w+ (connected to .*|locked in memory)",
-            "(?!cmand)\\w+ \\w+ [0-9.]+ started, pid .*",
-            "ccsd (/|all members have|update to version|configuration version).*",
-            "cmand (running with|server listening|loading cluster.conf|cluster.conf of version).*",
-            "cmand (/var/lib/cluster/cmand.votes does not exist|\\S+ no members discovered).*",
-            "cmand \\S+ resolves to \\S+",
-            "cmand epoch \\d+: (not )?quorate with \\d+ of \\d+ votes, \\d+ needed",
-            "fenced (joining the fence domain|fence \\S+ dev .* result: success|.* is called \\w+ now)",
-            "rgmanager (Resource Group Manager Starting|Services Initialized|State change|joining the resource).*",
-            "rgmanager (applying configuration|Service \\S+ is now running on member|Member \\d+ shutting down).*"));
 
     /** A line of a log file, whose time is that of this zone. Empty for debug lines and stack traces. */
     static Optional<LogEntry> ofLogged(String line, ZoneId zone) {
@@ -51,9 +35,5 @@ record LogEntry(long atMs, String daemon, String level, String text) {
     /** The line that goes from one node to another. */
     String sent() {
         return "entry " + atMs + " " + daemon + " " + level + " " + text;
-    }
-
-    boolean isRoutine() {
-        return level.equals("INFO") && ROUTINE.matcher(daemon + " " + text).matches();
     }
 }

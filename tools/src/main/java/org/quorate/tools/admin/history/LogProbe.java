@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +22,13 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.event.EventBytes;
+import org.quorate.event.EventKinds;
+import org.quorate.event.EventText;
+import org.quorate.event.Recorded;
+import org.quorate.event.store.OwnRecord;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,27 +39,37 @@ public final class LogProbe implements Callable<Integer> {
     static final int MOST_ENTRIES = 20_000;
     static final String CLOCK = "clock ";
     static final String CUT = "cut";
+    private static final Duration DISK_LIMIT = Duration.ofSeconds(5);
     private static final List<String> DAEMONS = List.of("ccsd", "cmand", "qdiskd", "dlmd", "fenced", "rgmanager");
 
     @Parameters(paramLabel = "SINCE_MS")
     private long sinceMs;
 
+    /** Accepted for release 0.5.0, and ignored. */
     @Option(names = "--verbose")
-    private boolean verbose;
+    boolean verbose;
+
+    /** For a report: prints this node's own record instead, which needs no daemon. */
+    @Option(names = "--record")
+    private boolean record;
 
     /** For picocli. */
     public LogProbe() {}
 
     @Override
     public Integer call() throws IOException {
+        if (record) {
+            printRecord();
+            return 0;
+        }
         var out = new StringBuilder(CLOCK + System.currentTimeMillis() + "\n");
         var newest = new ArrayList<LogEntry>();
         boolean cut = false;
-        for (Path file : files(Paths.ofSystem())) {
+        for (Path file : files(Paths.ofSystem(), sinceMs)) {
             try (var lines = open(file)) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                     LogEntry.ofLogged(line, ZoneId.systemDefault())
-                            .filter(entry -> entry.atMs() >= sinceMs && (verbose || !entry.isRoutine()))
+                            .filter(entry -> entry.atMs() >= sinceMs)
                             .ifPresent(newest::add);
                     cut |= newest.size() > 2 * MOST_ENTRIES && dropOldest(newest);
                 }
@@ -62,6 +81,32 @@ public final class LogProbe implements Callable<Integer> {
         return 0;
     }
 
+    private void printRecord() {
+        var own = new OwnRecord(Paths.ofSystem(), "local").since(sinceMs, OwnRecord.ALL_BYTES, DISK_LIMIT);
+        EventBytes.read(own.events()).stream().distinct().sorted(Comparator.comparingLong(Recorded::atMillis))
+                .forEach(one -> System.out.println(Instant.ofEpochMilli(one.atMillis()) + " " + one.node() + " "
+                        + EventKinds.nameOf(one.event()) + ": " + Table.printable(EventText.of(one.event()))));
+        System.out.print(own.problem().isEmpty() ? "" : "Incomplete: " + own.problem() + "\n");
+    }
+
+    /** Whether this node was in a cluster between two times, by the logs that the caller can read. */
+    static boolean hasEntries(Paths paths, long sinceMs, long untilMs) {
+        try {
+            for (Path file : untilMs > sinceMs ? files(paths, sinceMs) : List.<Path>of()) {
+                try (var lines = open(file)) {
+                    if (lines.lines().flatMap(line -> LogEntry.ofLogged(line, ZoneId.systemDefault()).stream())
+                            .dropWhile(entry -> entry.atMs() < sinceMs).findFirst()
+                            .filter(entry -> entry.atMs() < untilMs && !entry.daemon().equals("ccsd")).isPresent()) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (IOException | UncheckedIOException notForThisUser) {
+            return false;
+        }
+    }
+
     /** The lines of one millisecond keep their order. Returns whether there were too many. */
     private static boolean dropOldest(List<LogEntry> entries) {
         entries.sort(Comparator.comparingLong(LogEntry::atMs));
@@ -71,7 +116,7 @@ public final class LogProbe implements Callable<Integer> {
     }
 
     /** The logs with their rotated copies, unless those are older than the time asked for. */
-    private SortedSet<Path> files(Paths paths) throws IOException {
+    private static SortedSet<Path> files(Paths paths, long sinceMs) throws IOException {
         var config = ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors);
         var files = new TreeSet<Path>();
         for (Path log : DAEMONS.stream().flatMap(daemon -> Stream.concat(Stream.of(paths.logFile(daemon)),

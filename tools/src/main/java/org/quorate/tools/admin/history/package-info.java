@@ -1,2 +1,2 @@
-/** {@code quorate history}: the daemons' logs of all nodes as one timeline. It judges nothing. */
+/** {@code quorate history}: the record of events as incidents, and the daemons' logs of all nodes as one timeline. */
 package org.quorate.tools.admin.history;

@@ -15,8 +15,12 @@ import java.util.concurrent.Callable;
 import java.util.stream.Gatherers;
 import org.quorate.agents.SecretParameters;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.event.incident.History;
+import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.history.HistoryText;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.cli.ClockText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -67,6 +71,7 @@ public final class ReportCommand implements Callable<Integer> {
         if (!missing.isEmpty()) {
             Files.write(top.resolve("missing.txt"), missing);
         }
+        addHistory(top);
         redact(top);
         var packed = locally("umask 077 && cd " + NodeShell.quoted(work.toString()) + " && tar -czf archive " + TOP);
         if (!packed.success()) {
@@ -106,6 +111,17 @@ public final class ReportCommand implements Callable<Integer> {
                 spec.commandLine().getErr().println("quorate report: " + missing.getLast());
             }
         }
+    }
+
+    /** Each node's own record is in its directory anyway, so a report goes without this where no ccsd runs. */
+    private static void addHistory(Path top) throws IOException {
+        History history;
+        try {
+            history = new HistoryReader(Paths.ofSystem(), "quorate").since(0);
+        } catch (IOException noCcsd) {
+            return;
+        }
+        Files.write(top.resolve("history.txt"), new HistoryText(history, ClockText.local()).lines());
     }
 
     private void store(NodeReport report, Path directory) throws IOException {

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.event.EventKinds;
+import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.agents.Agents;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -16,6 +18,7 @@ import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.Settings;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.service.ClustatFilter;
 import org.quorate.tools.service.ClustatJson;
 import org.quorate.tools.service.ClusterView;
@@ -203,7 +206,7 @@ public final class ServiceCommand {
 
     @Command(name = "why", description = "Explain why a service runs where it does, or does not run.")
     int why(@Parameters(paramLabel = SERVICE) String service,
-            @Option(names = "--json", description = "Print what 'clustat --json --why' does.") boolean json)
+            @Option(names = "--json", description = "Print JSON.") boolean json)
             throws IOException {
         var paths = Paths.ofSystem();
         var name = Names.nameOf(Names.ofActive(paths).service(service));
@@ -212,10 +215,13 @@ public final class ServiceCommand {
             case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
         };
         var view = ClusterView.of(paths);
+        var failure = new HistoryReader(paths, "quorate").lastFailure(name.text(), HistoryReader.LIMIT);
         var out = spec.commandLine().getOut();
         out.print(json ? new ClustatJson(view, new ClustatFilter(Optional.empty(), Optional.of(name.text()), false),
-                Optional.of(explanation)).document()
-                : new WhyText(view, explanation, ClockText.local()).text(Wording.QUORATE));
+                Optional.of(explanation)).documentWith(JsonText.object("lastFailure", failure.map(one ->
+                        JsonText.object("atMs", one.atMillis(), "values", EventKinds.valuesOf(one.event())))
+                        .orElse(null)))
+                : new WhyText(view, explanation, ClockText.local()).text(Wording.QUORATE, failure));
         out.flush();
         return 0;
     }

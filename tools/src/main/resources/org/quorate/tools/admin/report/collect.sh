@@ -44,6 +44,7 @@ findmnt -o TARGET,SOURCE,FSTYPE
 ps -eo pid,ppid,stat,lstart,time,rss,comm
 END
 
+timeout -k 1 15 quorate probe-history --record 0 </dev/null 2>&1 | emit log events.txt
 timeout 8 journalctl --no-pager -n 2000 -o short-iso-precise -u ccsd -u cmand -u dlmd -u fenced -u qdiskd \
     -u rgmanager 2>&1 | emit log journal.txt
 dmesg 2>&1 | tail -n 1000 | emit log dmesg.txt

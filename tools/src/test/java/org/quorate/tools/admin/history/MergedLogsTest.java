@@ -14,18 +14,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.ClockText;
 
-class IncidentsTest {
+class MergedLogsTest {
     private static List<LogEntry> log(ZoneId zone, String text) {
         return text.lines().flatMap(line -> LogEntry.ofLogged("2030-01-31 " + line, zone).stream())
-                .filter(entry -> !entry.isRoutine()).flatMap(entry -> LogEntry.ofSent(entry.sent()).stream()).toList();
+                .flatMap(entry -> LogEntry.ofSent(entry.sent()).stream()).toList();
     }
 
     @Test
     void theLogsOfNodesInDifferentZonesTellOneStory() {
-        var incidents = Incidents.of(Map.of("n1", log(ZoneOffset.UTC, """
+        var logs = MergedLogs.of(Map.of("n1", log(ZoneOffset.UTC, """
                 03:00:00.000 cmand INFO  epoch 7: quorate with 2 of 3 votes, 2 needed, n3 failed
-                03:00:00.100 dlmd INFO  epoch 7: recovered the locks
-                03:00:02.000 cmand INFO  epoch 8: quorate with 2 of 3 votes, 2 needed
                 03:00:03.000 rgmanager INFO  Service service:db started
                 25:61:00.000 cmand INFO  damaged
                 04:00:00.000 dlmd WARN  cannot reach n2
@@ -35,7 +33,7 @@ class IncidentsTest {
                 11:00:02.600 rgmanager DEBUG all is well
                 """)));
 
-        assertThat(incidents.lines(new ClockText(() -> TimeZone.getTimeZone("UTC")))).containsExactly(
+        assertThat(logs.lines(new ClockText(() -> TimeZone.getTimeZone("UTC")))).containsExactly(
                 "2030-01-31 03:00:00",
                 "    0.0 s  n1,n2  cmand      epoch 7: quorate with 2 of 3 votes, 2 needed, n3 failed",
                 "    2.5 s  n2     rgmanager  Service service:db started",
@@ -47,7 +45,7 @@ class IncidentsTest {
 
     @Test
     void aCommonLineStandsOnceAndTwoQuickStartsStayApart() {
-        var incidents = Incidents.of(Map.of("n1", log(ZoneOffset.UTC, """
+        var logs = MergedLogs.of(Map.of("n1", log(ZoneOffset.UTC, """
                 03:00:00.000 rgmanager INFO  started
                 03:00:00.050 rgmanager INFO  is stopped
                 """), "n2", log(ZoneOffset.UTC, """
@@ -55,7 +53,7 @@ class IncidentsTest {
                 03:00:00.100 rgmanager INFO  started
                 """)));
 
-        assertThat(incidents.events()).map(event -> event.nodes() + " " + event.entry().text())
+        assertThat(logs.events()).map(event -> event.nodes() + " " + event.entry().text())
                 .containsExactly("[n1] started", "[n1, n2] is stopped", "[n2] started");
     }
 

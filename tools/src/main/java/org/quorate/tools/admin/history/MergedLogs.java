@@ -13,7 +13,7 @@ import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Table;
 
 /** The entries of all nodes in the order of their times. What several have logged at once about all stands once. */
-record Incidents(List<Event> events) {
+record MergedLogs(List<Event> events) {
     private static final long SAME_MS = 2000;
     /** The rgmanagers log a common change when the group delivers it. */
     private static final long DELIVERY_MS = 400;
@@ -22,7 +22,7 @@ record Incidents(List<Event> events) {
     /** An entry, and the nodes that have logged it. */
     record Event(LogEntry entry, SortedSet<String> nodes) {}
 
-    static Incidents of(Map<String, List<LogEntry>> byNode) {
+    static MergedLogs of(Map<String, List<LogEntry>> byNode) {
         var all = new ArrayList<Map.Entry<String, LogEntry>>();
         new TreeMap<>(byNode).forEach((node, entries) -> entries.forEach(entry -> all.add(Map.entry(node, entry))));
         all.sort(Comparator.comparingLong(one -> one.getValue().atMs()));
@@ -44,10 +44,10 @@ record Incidents(List<Event> events) {
                 same.nodes().forEach(node -> lastCommonMs.merge(node, same.entry().atMs(), Math::max));
             }
         }
-        return new Incidents(events);
+        return new MergedLogs(events);
     }
 
-    /** A quiet minute ends an incident. Each has its time as a heading, and its events count the seconds from then. */
+    /** A quiet minute ends a paragraph. Each has its time as a heading, and its lines count the seconds from then. */
     List<String> lines(ClockText times) {
         var lines = new ArrayList<String>();
         var rows = new ArrayList<List<String>>();

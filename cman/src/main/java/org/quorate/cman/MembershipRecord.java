@@ -1,0 +1,99 @@
+package org.quorate.cman;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.quorate.api.cman.CmanEvent;
+import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.message.CmanMessage;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.event.ClusterEvent.Ordered;
+
+/** Turns what cmand tells its subscribers, and the orders that it gets, into events. For the loop's thread. */
+final class MembershipRecord {
+    /** These ask for a node's end because they have found a fault. */
+    private static final List<String> DAEMONS = List.of("ccsd", "dlmd", "fenced", "qdiskd", "rgmanager");
+
+    private final String self;
+    private final ToLongFunction<String> silentMillis;
+    private final Consumer<ClusterEvent> record;
+    /** The nodes that this cmand has seen go. */
+    private final Set<NodeName> departed = new HashSet<>();
+    private Epoch last = Epoch.NONE;
+
+    MembershipRecord(String self, ToLongFunction<String> silentMillis, Consumer<ClusterEvent> record) {
+        this.silentMillis = silentMillis;
+        this.self = self;
+        this.record = record;
+    }
+
+    void told(CmanEvent event) {
+        if (event instanceof CmanEvent.EpochInstalled(var epoch)) {
+            installed(epoch);
+        } else if (event instanceof CmanEvent.NodeFenced fenced) {
+            record.accept(new ClusterEvent.NodeFenced(fenced.name().name(), fenced.how(), nameOf(fenced.by()),
+                    fenced.through()));
+        }
+    }
+
+    private void installed(Epoch epoch) {
+        for (var gone : epoch.left()) {
+            departed.add(gone.name());
+            record.accept(gone.clean() ? new ClusterEvent.NodeLeft(gone.name().name(), epoch.number())
+                    : new ClusterEvent.NodeLost(gone.name().name(), epoch.number(), epoch.quorate()));
+        }
+        if (epoch.quorate() || epoch.members().size() > 1) {
+            epoch.joined().stream().flatMap(id -> epoch.member(id).stream()).map(member -> newcomer(member, epoch))
+                    .distinct().forEach(node -> record.accept(new ClusterEvent.NodeJoined(node, epoch.number())));
+        }
+        if (epoch.quorate() != last.quorate()) {
+            record.accept(new ClusterEvent.QuorumChanged(epoch.quorate(), epoch.votes(), epoch.quorum(),
+                    epoch.names().stream().map(NodeName::name).toList(), epoch.number()));
+        }
+        last = epoch;
+    }
+
+    /** To a node that has just started, all others are new. It is this node that has joined them. */
+    private String newcomer(Member met, Epoch epoch) {
+        boolean older = epoch.members().stream()
+                .anyMatch(own -> own.name().name().equals(self) && met.joinedAtMillis() < own.joinedAtMillis());
+        return older && !departed.contains(met.name()) ? self : met.name().name();
+    }
+
+    /** A member has told a node to end its cmand. */
+    void heard(CmanMessage.Kill kill) {
+        last.member(kill.node()).ifPresent(member ->
+                suspected(new NodeSuspected(member.name().name(), NodeSuspected.Sign.KILLED, 0, kill.why())));
+    }
+
+    /** Adds the member's silence, which the core does not know. */
+    void suspected(NodeSuspected sign) {
+        record.accept(new NodeSuspected(sign.node(), sign.sign(), silentMillis.applyAsLong(sign.node()),
+                sign.detail()));
+    }
+
+    /** A program of root has sent a request. Unlike the other methods, this is for any thread. */
+    void asked(CmanRequest request, String user, String program) {
+        switch (request) {
+            case CmanRequest.Kill(var node, var why) when node != null && why.isEmpty() && !DAEMONS.contains(program) ->
+                    record.accept(new Ordered(Ordered.Verb.KILL, node, "", user, program));
+            case CmanRequest.Leave _ -> record.accept(new Ordered(Ordered.Verb.LEAVE, self, "", user, program));
+            case CmanRequest.SetExpectedVotes(int votes) -> record.accept(
+                    new Ordered(Ordered.Verb.SET_EXPECTED_VOTES, "", Integer.toString(votes), user, program));
+            case CmanRequest.SetVotes(var node, int votes) -> record.accept(new Ordered(Ordered.Verb.SET_VOTES,
+                    node == null || node.isEmpty() ? self : node, Integer.toString(votes), user, program));
+            default -> { /* no order */ }
+        }
+    }
+
+    private String nameOf(NodeId id) {
+        return last.member(id).map(member -> member.name().name()).orElse("");
+    }
+}
