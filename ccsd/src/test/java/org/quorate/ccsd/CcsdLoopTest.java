@@ -32,6 +32,14 @@ import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.Recorded;
+import org.quorate.event.incident.History;
+import org.quorate.event.incident.HistoryEvent;
+import org.quorate.event.read.HistoryReader;
+import org.quorate.event.store.EventFiles;
+import org.quorate.event.store.EventRecorder;
+import org.quorate.event.store.Series;
 import org.quorate.system.Paths;
 import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
@@ -118,6 +126,28 @@ class CcsdLoopTest {
                 assertThat(Files.list(root(node).configFolder())).hasSize(1);
             }
         }
+    }
+
+    @Test
+    void anyMemberTellsAnUpdateOnceAndTheOrderOfANodeThatIsGone() throws Exception {
+        var order = new ClusterEvent.CommandGiven("quorate config apply", "root (alice)");
+        var reader = new HistoryReader(root(1), "test");
+        new EventRecorder(root(3)).recordNow(order);
+        try (var client = CcsClient.connect(root(3), "test")) {
+            client.update(file(2).getBytes(StandardCharsets.UTF_8));
+        }
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(reader.since(0, LIMIT).events()).map(HistoryEvent::nodes)
+                .containsExactly(List.of("n3"), List.of("n1", "n2", "n3")));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(new EventFiles(root(2)).tail(Series.CLUSTER, 4096)
+                .events()).map(Recorded::event).contains(order));
+
+        for (int part = 0; part < 3; part++) {
+            running.removeLast().close();
+        }
+
+        var history = reader.since(0, LIMIT);
+        assertThat(history.events()).map(HistoryEvent::event).hasSize(2).startsWith(order);
+        assertThat(history.sources()).map(History.Source::problem).containsExactly("", "", "its ccsd does not answer");
     }
 
     @Test

@@ -1,10 +1,9 @@
 package org.quorate.cman;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
@@ -24,8 +23,6 @@ final class MembershipRecord {
     private final String self;
     private final ToLongFunction<String> silentMillis;
     private final Consumer<ClusterEvent> record;
-    /** The nodes that this cmand has seen go. */
-    private final Set<NodeName> departed = new HashSet<>();
     private Epoch last = Epoch.NONE;
 
     MembershipRecord(String self, ToLongFunction<String> silentMillis, Consumer<ClusterEvent> record) {
@@ -45,13 +42,12 @@ final class MembershipRecord {
 
     private void installed(Epoch epoch) {
         for (var gone : epoch.left()) {
-            departed.add(gone.name());
             record.accept(gone.clean() ? new ClusterEvent.NodeLeft(gone.name().name(), epoch.number())
                     : new ClusterEvent.NodeLost(gone.name().name(), epoch.number(), epoch.quorate()));
         }
         if (epoch.quorate() || epoch.members().size() > 1) {
-            epoch.joined().stream().flatMap(id -> epoch.member(id).stream()).map(member -> newcomer(member, epoch))
-                    .distinct().forEach(node -> record.accept(new ClusterEvent.NodeJoined(node, epoch.number())));
+            newcomers(epoch).forEach(member ->
+                    record.accept(new ClusterEvent.NodeJoined(member.name().name(), epoch.number())));
         }
         if (epoch.quorate() != last.quorate()) {
             record.accept(new ClusterEvent.QuorumChanged(epoch.quorate(), epoch.votes(), epoch.quorum(),
@@ -60,11 +56,26 @@ final class MembershipRecord {
         last = epoch;
     }
 
-    /** To a node that has just started, all others are new. It is this node that has joined them. */
-    private String newcomer(Member met, Epoch epoch) {
-        boolean older = epoch.members().stream()
-                .anyMatch(own -> own.name().name().equals(self) && met.joinedAtMillis() < own.joinedAtMillis());
-        return older && !departed.contains(met.name()) ? self : met.name().name();
+    /**
+     * When two sides meet, each is new to the other. The smaller side counts as the one that joins, and of two equal
+     * ones that which has started later. So both record the same.
+     */
+    private List<Member> newcomers(Epoch epoch) {
+        var sides = epoch.members().stream().collect(Collectors.partitioningBy(
+                member -> member.name().name().equals(self) || !epoch.joined().contains(member.id())));
+        var own = sides.get(true);
+        var met = sides.get(false);
+        if (met.isEmpty()) {
+            return last.number() == 0 ? own : List.of();
+        }
+        boolean smaller = own.size() == met.size() ? firstStart(own) > firstStart(met) : own.size() < met.size();
+        // A node that has ended as a member, and has started anew, joins in any case.
+        return epoch.members().stream().filter(member -> smaller == own.contains(member)
+                || epoch.left().stream().anyMatch(gone -> gone.name().equals(member.name()))).toList();
+    }
+
+    private static long firstStart(List<Member> side) {
+        return side.stream().mapToLong(Member::joinedAtMillis).min().orElse(0);
     }
 
     /** A member has told a node to end its cmand. */

@@ -49,7 +49,7 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /** A node has become a member. The first epoch of a node has this event only for that node. */
+    /** A node has become a member. When two sides meet, the nodes of the smaller one join. */
     record NodeJoined(String node, long epoch) implements Common {}
 
     /** A member has left in order. */
@@ -166,7 +166,7 @@ public sealed interface ClusterEvent {
      * @param node     where it runs, or ran last
      * @param instance whether this is about the instance on that node. Otherwise it is about the service or its primary
      * @param version  tells equal steps of a service apart
-     * @param why      the reason of the decision; after a failure, the agent's error
+     * @param why      the reason of a stop; after a failure, the agent's error
      */
     record ServiceChanged(String service, Step step, String node, boolean instance, long version, String why)
             implements Common, OfService {

@@ -41,6 +41,7 @@ final class Grouping {
     /** The latest command of each node, with its event. */
     private final Map<String, Command> commands = new HashMap<>();
     private Optional<Group> latestLoss = Optional.empty();
+    private Optional<Group> latestMembership = Optional.empty();
     private Optional<Group> walk = Optional.empty();
     /** The group of the latest cause. */
     private Optional<Group> current = Optional.empty();
@@ -208,10 +209,10 @@ final class Grouping {
     }
 
     private Group update(ClusterEvent.ConfigChanged change) {
-        String version = Integer.toString(change.version());
+        String id = change.version() + "-" + now.atMillis();
         return ofMissingSeers().or(this::openWalk).or(() -> commandOf(change.node(), TOGETHER)
-                .filter(group -> group.is(Kind.ORDER)).map(group -> turn(group, Kind.UPDATE, version, "")))
-                .orElseGet(() -> begin(Kind.UPDATE, version + "-" + now.atMillis() / DAY, ""));
+                .filter(group -> group.is(Kind.ORDER)).map(group -> turn(group, Kind.UPDATE, id, "")))
+                .orElseGet(() -> begin(Kind.UPDATE, id, ""));
     }
 
     private Group walk(WalkChanged change) {
@@ -230,9 +231,12 @@ final class Grouping {
     }
 
     private Group membership() {
-        return openWalk().or(() -> current.filter(group -> isWithin(group, QUIET) && group.is(Kind.MEMBERSHIP)
-                        || isWithin(group, TOGETHER) && group.is(Kind.ORDER)))
-                .orElseGet(() -> begin(Kind.MEMBERSHIP, Long.toString(now.atMillis()), ""));
+        current = openWalk().or(() -> current.filter(group -> isWithin(group, TOGETHER) && group.is(Kind.ORDER)))
+                .or(() -> latestMembership.filter(group -> isWithin(group, QUIET)));
+        if (current.isEmpty()) {
+            latestMembership = Optional.of(begin(Kind.MEMBERSHIP, Long.toString(now.atMillis()), ""));
+        }
+        return current.orElseThrow();
     }
 
     /** A sign of a failure says nothing about an earlier fault. A loss that follows claims it. */

@@ -7,7 +7,7 @@ import org.quorate.event.ClusterEvent;
 /**
  * The events of one cause.
  *
- * @param id       names the incident in later histories too
+ * @param id       names the incident in later histories too; that of a fault is the same on all nodes
  * @param subjects the lost nodes, the failed service, or what else the cause is about; may be empty
  * @param events   at least one, the oldest first
  */

@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.event.ClusterEvent;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -71,6 +72,8 @@ public final class World {
     public final List<String> notices = new ArrayList<>();
     /** Hears what nodes log in the words of RHCS. */
     BiConsumer<Integer, String> known = (node, line) -> { };
+    /** Hears the events that nodes record. */
+    BiConsumer<Integer, ClusterEvent> recorded = (node, event) -> { };
     /** Whether the members hear of each fencing before its victim is back. */
     public boolean fencingIsAlwaysTold;
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
@@ -269,8 +272,8 @@ public final class World {
                 }
             }
             case ServicesEffect.Notify notice -> notices.add(notice.variables().get("event_text"));
-            case ServicesEffect.Publish _, ServicesEffect.WriteDump _,
-                    ServicesEffect.RecordEvent _ -> { /* nobody has subscribed */ }
+            case ServicesEffect.RecordEvent(var event) -> recorded.accept(node.id, event);
+            case ServicesEffect.Publish _, ServicesEffect.WriteDump _ -> { /* nobody has subscribed */ }
             case ServicesEffect.RunScript(long number, _, _, _) -> agents.runScript(node, number);
             case ServicesEffect.TellScript(long number, _) -> agents.runScript(node, number);
             case ServicesEffect.EndScript _ -> { /* it says nothing more that is heard */ }

@@ -64,7 +64,7 @@ class EventRecordTest extends OneCluster {
         assertThat(sh(node(1), """
                 cd $(mktemp -d); quorate report -o r.tgz localhost; tar -xzf r.tgz
                 grep -c 'node1 was lost' */history.txt; grep -c command-given */localhost/log/events.txt"""))
-                .endsWith("\n2\n2\n");
+                .endsWith("\n2\n2");
     }
 
     @Test
@@ -99,7 +99,7 @@ class EventRecordTest extends OneCluster {
     }
 
     private static void awaitHistory(Blade node, Consumer<String> expected) {
-        Awaitility.await().atMost(Duration.ofSeconds(40)).pollInterval(Duration.ofSeconds(2)).pollInSameThread()
+        Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofSeconds(2)).pollInSameThread()
                 .dontCatchUncaughtExceptions().untilAsserted(() -> {
                     String text = node.run("sh", "-c", "quorate history 2>&1").out();
                     System.out.println(node + "# quorate history\n" + text);

@@ -35,7 +35,8 @@ public final class ServiceSteps {
             return;
         }
         boolean startFailed = notStarted.remove(after.name()) && before.is(STARTING) && before.owner() == nodeOf(after);
-        String why = write.decided().isEmpty() ? "" : write.decided().getLast().why();
+        // The reason of a start repeats the step before it, and adds the score of every node.
+        String why = write.decided().isEmpty() || after.is(STARTING) ? "" : write.decided().getLast().why();
         (startFailed ? Optional.of(Step.START_FAILED) : step(before, after))
                 .ifPresent(step -> put(after.name(), step, nodeOf(after), write.version(), why));
     }
