@@ -73,8 +73,9 @@ class EventRecordTest extends OneCluster {
         sh(node(1), "quorate service move shop node1");
         sh(node(2), "mount -t tmpfs -o size=4k full %1$s; head -c 4k /dev/zero > %1$s/filler".formatted(EVENTS));
         sh(node(3), """
-                mkdir /run/behind; setsid bindfs -f /run/behind %1$s < /dev/null > /dev/null 2>&1 &
-                echo $! > /run/hung.pid; until mountpoint -q %1$s; do sleep 0.1; done; kill -STOP $!
+                mv %1$s %1$s.old; mkdir %1$s /run/behind
+                bindfs -f /run/behind %1$s < /dev/null > /dev/null 2>&1 &
+                echo $! > /run/hung.pid; until mountpoint -q %1$s; do kill -0 $!; sleep 0.1; done; kill -STOP $!
                 """.formatted(EVENTS));
         try {
             sh(node(3), "QUORATE_USER=bob quorate service restart shop");

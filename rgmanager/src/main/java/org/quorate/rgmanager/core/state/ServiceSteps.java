@@ -7,7 +7,11 @@ import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.api.cman.Departure;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Victim;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.event.ClusterEvent.ServiceChanged;
@@ -72,9 +76,14 @@ public final class ServiceSteps {
 
     /** A new epoch has come, and the records are still those of the last one. */
     public void installed(Epoch epoch) {
-        epoch.left().stream().filter(gone -> !gone.clean()).map(gone -> gone.id().number()).forEach(node ->
-                context.records().where(one -> one.record().owner() == node)
-                        .forEach(one -> put(one.record().name(), Step.LOST, node, one.version(), "")));
+        // A node that has failed and started anew is among the departures, but is no victim.
+        var lost = Stream.concat(epoch.left().stream().filter(gone -> !gone.clean()).map(Departure::id),
+                epoch.victims().stream().map(Victim::id).filter(id -> context.members().isMember(id.number())))
+                .map(NodeId::number).toList();
+        if (!lost.isEmpty()) {
+            context.records().where(one -> lost.contains(one.record().owner()))
+                    .forEach(one -> put(one.record().name(), Step.LOST, one.record().owner(), one.version(), ""));
+        }
     }
 
     /** This node stops a service without a write, because it has lost its quorum or its cmand. */
