@@ -30,13 +30,35 @@ groups:
           description: Check the nodes, their ricci, and the network to them.
 
       - alert: QuorateWarning
-        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="warning"}) > 0
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="warning", kind!~".+-margin"}) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: '{{ $labels.cluster }}: {{ $labels.kind }}{{ with $labels.subject }} of {{ . }}{{ end }}'
           description: Run quorate check on a node for the cause and the remedy.
+
+      - alert: QuorateMarginSmall
+        expr: max by (job, cluster, kind, subject) (quorate_problems{severity="warning", kind=~".+-margin"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.subject }} has come close to a timeout ({{ $labels.kind }})'
+          description: Run quorate check on a node for the times, and for the command that raises the timeout.
+
+      - alert: QuorateMarginShrinks
+        expr: >-
+          max by (job, cluster, kind, subject, part, action) (
+          quorate_margin_longest_seconds / quorate_margin_limit_seconds > 0.6
+          and quorate_margin_close_peaks == 0
+          and time() - quorate_margin_longest_timestamp_seconds < 86400)
+        for: 5m
+        labels:
+          severity: info
+        annotations:
+          summary: '{{ $labels.cluster }}: {{ $labels.subject }} has used {{ $value | humanizePercentage }} of a timeout'
+          description: It is the longest time of 30 days, and no warning yet. Look for what has changed in the last day.
 
       - alert: QuorateUnknown
         expr: max by (job, cluster, kind, subject) (quorate_problems{severity="unknown"}) > 0

@@ -49,6 +49,7 @@ nav:
       - fencing.md
       - network.md
       - monitoring.md
+      - margins.md
       - console.md
       - troubleshooting.md
       - recovery.md

@@ -80,3 +80,42 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 210m
         exp_samples: [{labels: '{alertname="QuorateFencingUntested"}', value: 1}]
+
+  - name: a new peak below a warning is told for a day, and a close one is left to the warning
+    interval: 2m
+    input_series:
+      - series: 'quorate_margin_longest_seconds{cluster="a", kind="silence", subject="roomy"}'
+        values: 5x800
+      - series: 'quorate_margin_limit_seconds{cluster="a", kind="silence", subject="roomy"}'
+        values: 10x800
+      - series: 'quorate_margin_close_peaks{cluster="a", kind="silence", subject="roomy"}'
+        values: 0x800
+      - series: 'quorate_margin_longest_timestamp_seconds{cluster="a", kind="silence", subject="roomy"}'
+        values: 0x800
+      - series: 'quorate_margin_longest_seconds{cluster="a", kind="silence", subject="shrinks"}'
+        values: 7x800
+      - series: 'quorate_margin_limit_seconds{cluster="a", kind="silence", subject="shrinks"}'
+        values: 10x800
+      - series: 'quorate_margin_close_peaks{cluster="a", kind="silence", subject="shrinks"}'
+        values: 0x800
+      - series: 'quorate_margin_longest_timestamp_seconds{cluster="a", kind="silence", subject="shrinks"}'
+        values: 0x800
+      - series: 'quorate_margin_longest_seconds{cluster="a", kind="silence", subject="close"}'
+        values: 8x800
+      - series: 'quorate_margin_limit_seconds{cluster="a", kind="silence", subject="close"}'
+        values: 10x800
+      - series: 'quorate_margin_close_peaks{cluster="a", kind="silence", subject="close"}'
+        values: 1x800
+      - series: 'quorate_margin_longest_timestamp_seconds{cluster="a", kind="silence", subject="close"}'
+        values: 0x800
+      - series: 'quorate_problems{cluster="a", kind="token-margin", severity="warning", subject="close"}'
+        values: 1x800
+    promql_expr_test:
+      - expr: count by (alertname, subject) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="QuorateMarginShrinks", subject="shrinks"}', value: 1}
+          - {labels: '{alertname="QuorateMarginSmall", subject="close"}', value: 1}
+      - expr: count by (alertname, subject) (ALERTS{alertstate="firing"})
+        eval_time: 25h
+        exp_samples: [{labels: '{alertname="QuorateMarginSmall", subject="close"}', value: 1}]

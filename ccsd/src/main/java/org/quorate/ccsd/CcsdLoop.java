@@ -155,6 +155,7 @@ final class CcsdLoop implements Closeable {
         loop.start();
         cman.start();
         keyWatch.start();
+        status.margins().record().start();
         status.prepare(active.document());
         findings.log(active.document());
         return this;
@@ -451,6 +452,7 @@ final class CcsdLoop implements Closeable {
 
     @Override
     public void close() throws IOException {
+        status.margins().record().close();
         keyWatch.close();
         cman.close();
         loop.close();

@@ -21,6 +21,7 @@ import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.NodeConfig;
 import org.quorate.essential.EssentialsSurvey;
 import org.quorate.health.Withheld;
+import org.quorate.margin.Margins;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalProtocol;
@@ -96,7 +97,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     public void receivedInternal(Session<CcsReply, CcsEvent> session, long id, InternalRequest request) {
         if (request instanceof InternalRequest.ProbesQuery(long limit)) {
             session.replyInternal(id, new InternalReply.Probes(probes(session.caller(), limit).stream()
-                    .map(one -> session.caller().root() ? one : one.with(Withheld.from(one.readiness()))).toList()));
+                    .map(one -> session.caller().root() ? one : Withheld.from(one)).toList()));
         } else if (request instanceof InternalRequest.TestDraft draft && session.caller().root()) {
             session.replyInternal(id, loop.status().testDraft(members(), draft));
         } else if (request instanceof InternalRequest.ChangeQuery query && session.caller().root()) {
@@ -104,6 +105,13 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         } else if (request instanceof InternalRequest.EventsQuery query) {
             var events = loop.events();
             session.replyInternal(id, session.caller().root() ? events.all(query) : events.withheld(query));
+        } else if (request instanceof InternalRequest.PeaksSeen(var peaks) && session.caller().root()) {
+            loop.status().margins().record().add(peaks);
+            session.replyInternal(id, new InternalReply.MarginsKept(Margins.NONE));
+        } else if (request instanceof InternalRequest.MarginsQuery query) {
+            var margins = loop.status().margins();
+            session.replyInternal(id, new InternalReply.MarginsKept(session.caller().root()
+                    ? margins.all(members(), query) : Withheld.from(margins.shared(members(), query))));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             var states = loop.status().resources();
             session.replyInternal(id, session.caller().root() ? states.all(members()) : states.shared(members()));

@@ -66,6 +66,8 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
                 loop.eventKeeper().keep(session.client().node(), copies);
                 session.replyInternal(id, new InternalReply.Events(System.currentTimeMillis(), List.of()));
             }
+        } else if (request instanceof InternalRequest.MarginsQuery query) {
+            session.replyInternal(id, new InternalReply.MarginsKept(loop.status().margins().own(query)));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             session.replyInternal(id, loop.status().resources().own());
         } else if (!(request instanceof InternalRequest.TestFencing)) {

@@ -17,6 +17,7 @@ final class StatusAccess implements ReadOnlyServer.Access<CcsRequest, CcsReply> 
     @Override
     public boolean allowsInternal(InternalRequest request) {
         return request instanceof InternalRequest.EventsQuery
+                || request instanceof InternalRequest.MarginsQuery
                 || request instanceof InternalRequest.ProbesQuery || request instanceof InternalRequest.ResourcesQuery;
     }
 

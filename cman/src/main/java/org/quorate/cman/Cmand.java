@@ -36,6 +36,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
 import org.quorate.system.Priority;
@@ -114,6 +115,8 @@ public final class Cmand {
             newer.node(node.node().name()).or(() -> newer.node(node.node().id())).ifPresent(same ->
                     loop.tell(new MembershipEvent.ConfigurationRead(overrides.settings(newer, same), replaced)));
         }));
+        var peaks = PeakReports.open(context.paths(), "cmand");
+        group.reportSilences(peaks);
         // Not before: loading classes takes seconds of processor time that others need more.
         MemoryLock.acquire();
         Priority.raise();
@@ -125,6 +128,7 @@ public final class Cmand {
         return () -> {
             rejoin.remove();
             follower.close();
+            peaks.close();
             altNames.close();
             server.close();
             loop.close();

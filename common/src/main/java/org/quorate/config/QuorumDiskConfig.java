@@ -54,7 +54,12 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
         /** The timing of a {@code quorumd} section under this token timeout. */
         public static Timing of(Element quorumd, Duration token) {
             int interval = count(quorumd, "interval", 1, 1);
-            int tko = count(quorumd, "tko", 1, (int) (token.toSeconds() - interval) / 2);
+            return withTko(quorumd, count(quorumd, "tko", 1, (int) (token.toSeconds() - interval) / 2));
+        }
+
+        /** The timing that a {@code quorumd} section would have with this {@code tko}. */
+        public static Timing withTko(Element quorumd, int tko) {
+            int interval = count(quorumd, "interval", 1, 1);
             int up = count(quorumd, "tko_up", 2, tko / 3);
             return new Timing(Duration.ofSeconds(interval), tko, up, count(quorumd, "upgrade_wait", 1, 2),
                     count(quorumd, "master_wait", up + 1, tko / 2));

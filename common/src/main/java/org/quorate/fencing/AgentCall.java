@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.quorate.config.xml.Setting;
+import org.quorate.margin.Limit;
 
 /**
  * One call of a fence agent, for whatever action and by whichever program: its whole input, and its time limit.
@@ -33,13 +34,31 @@ public record AgentCall(Path program, AgentInput input, Duration limit) {
     private static final long LEAST_SWITCHING_SECONDS = 120;
 
     static AgentCall of(Path program, AgentInput configured, AgentMetadata agent, Pace pace) {
-        boolean question = configured.value("action").map(action -> action.toLowerCase(Locale.ROOT))
-                .filter(QUESTIONS::contains).isPresent();
+        boolean question = isQuestion(configured);
         var longer = pace == Pace.PATIENT ? PATIENT : question ? List.<Setting>of() : HURRIED_SWITCHING;
         var input = configured.with(longer.stream().filter(one -> isRaised(one, configured, agent)).toList());
         long seconds = question ? forQuestion(configured, agent)
                 : forSwitching(pace == Pace.PATIENT ? input : configured, agent);
         return new AgentCall(program, input, Duration.ofSeconds(seconds));
+    }
+
+    private static boolean isQuestion(AgentInput input) {
+        return input.value("action").map(action -> action.toLowerCase(Locale.ROOT)).filter(QUESTIONS::contains)
+                .isPresent();
+    }
+
+    /**
+     * The limit that a slow device meets first. That is the agent's own timeout for the login or for the switching,
+     * together with the waits that it is told to make, unless the agent has no such timeout or is killed sooner.
+     */
+    Limit tightest(AgentMetadata agent) {
+        boolean question = isQuestion(input);
+        String setting = question ? "login_timeout" : "power_timeout";
+        long own = question ? input.seconds(setting, agent) : polling(input, agent);
+        long waits = question ? 0 : input.seconds("delay", agent) + input.seconds("power_wait", agent);
+        long pace = waits * 1000;
+        return own > 0 && own + waits < limit.toSeconds() ? new Limit((own + waits) * 1000, setting, pace)
+                : new Limit(limit.toMillis(), "", pace);
     }
 
     private static Setting timeout(String name, long seconds) {
@@ -59,10 +78,14 @@ public record AgentCall(Path program, AgentInput input, Duration limit) {
                 input.seconds("power_timeout", agent)));
     }
 
-    /** The library waits for "off" and then for "on". Its power_timeout counts polls, with a sleep after each. */
+    /** The library's power_timeout counts polls, with a sleep after each. */
+    private static long polling(AgentInput input, AgentMetadata agent) {
+        return input.seconds("power_timeout", agent) * Math.max(1, input.seconds("stonith_status_sleep", agent));
+    }
+
+    /** The library waits for "off" and then for "on". */
     private static long forSwitching(AgentInput input, AgentMetadata agent) {
-        long polling = input.seconds("power_timeout", agent)
-                * Math.max(1, input.seconds("stonith_status_sleep", agent));
+        long polling = polling(input, agent);
         return Math.max(LEAST_SWITCHING_SECONDS, SWITCHING_SLACK_SECONDS + input.seconds("delay", agent)
                 + input.seconds("timeout", agent) + 2 * (input.seconds("power_wait", agent) + polling)
                 + 2 * input.seconds("login_timeout", agent) + 4 * input.seconds("shell_timeout", agent));

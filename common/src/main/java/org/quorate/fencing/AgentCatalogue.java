@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.cause.DeviceRemedy;
 import org.quorate.cause.FailureCause;
+import org.quorate.margin.Margin;
 import org.quorate.system.Paths;
 import org.quorate.system.Shortage;
 
@@ -33,6 +35,8 @@ public final class AgentCatalogue {
     private final Map<Path, String> failures = new ConcurrentHashMap<>();
 
     private final Set<String> told = ConcurrentHashMap.newKeySet();
+
+    private volatile Consumer<Margin> times = _ -> { };
 
     private record Known(Path agent, FileTime changed) {}
 
@@ -53,6 +57,16 @@ public final class AgentCatalogue {
                 Stream.of(path.split(File.pathSeparator)).filter(folder -> folder.startsWith("/")).map(Path::of),
                 Stream.of("/usr/sbin", "/sbin", "/usr/local/sbin").map(Path::of),
                 Stream.of(paths.at("usr/share/quorate/fence"))).flatMap(folder -> folder).distinct().toList());
+    }
+
+    /** From now on, the time of each successful call of its agents goes to {@code next}, which must not block. */
+    public AgentCatalogue reportingTimes(Consumer<Margin> next) {
+        times = next;
+        return this;
+    }
+
+    Consumer<Margin> times() {
+        return times;
     }
 
     /** The program of that name, or at that absolute path. */

@@ -1,8 +1,14 @@
 package org.quorate.fencing;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Timed;
 import org.quorate.system.Shortage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +27,36 @@ final class AgentSequence {
      * has no passwords.
      */
     FenceAgentProcess.End run(AgentCall call) throws IOException, InterruptedException {
+        return run(call, _ -> { });
+    }
+
+    /** The same for a node's device. The time of a call that has worked goes to {@code times}. */
+    FenceAgentProcess.End run(AgentCall call, String node, FenceDevice device, AgentMetadata agent,
+            Consumer<Margin> times) throws IOException, InterruptedException {
+        return run(call, took -> {
+            var timed = new Timed(Timed.Kind.FENCE, node, device.name(),
+                    call.input().value("action").orElse(agent.defaultAction()).toLowerCase(Locale.ROOT), 0);
+            var limit = FenceLimits.of(timed, device, agent);
+            times.accept(Margin.ofOne(timed, limit, took.toMillis(), limit.paceMillis(), System.currentTimeMillis()));
+        });
+    }
+
+    private FenceAgentProcess.End run(AgentCall call, Consumer<Duration> worked)
+            throws IOException, InterruptedException {
         LOG.debug("input for {}: {}", call.program(), call.input());
-        return Shortage.outlast(call.program().toString(), call.limit(), () -> mayBegin()
-                ? begin(FenceAgentProcess.start(call.program(), List.of(), call.input().text()))
-                        .await(call.limit(), call.input()::withoutSecrets)
-                : new FenceAgentProcess.End(-1, new byte[0], "stopped"));
+        return Shortage.outlast(call.program().toString(), call.limit(), () -> {
+            if (!mayBegin()) {
+                return new FenceAgentProcess.End(-1, new byte[0], "stopped");
+            }
+            long began = System.nanoTime();
+            var end = begin(FenceAgentProcess.start(call.program(), List.of(), call.input().text()))
+                    .await(call.limit(), call.input()::withoutSecrets);
+            // A reboot that has given up waiting for "on" has met its timeout, and only counts as a success.
+            if (end.success() && !end.missedPowerOn() || end.isStatusOff()) {
+                worked.accept(Duration.ofNanos(System.nanoTime() - began));
+            }
+            return end;
+        });
     }
 
     private synchronized boolean mayBegin() throws InterruptedException {

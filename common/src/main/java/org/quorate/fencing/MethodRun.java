@@ -17,6 +17,7 @@ import org.quorate.config.xml.Setting;
 import org.quorate.event.ClusterEvent;
 import org.quorate.fencing.DeviceResult.Result;
 import org.quorate.fencing.StatusCheck.State;
+import org.quorate.margin.Margin;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,7 @@ public final class MethodRun {
     private boolean revivesOutlets;
     private Set<FenceDevice> revived = Set.of();
     private final SwitchingClock clock = new SwitchingClock();
+    private final List<Margin> times = new ArrayList<>();
     private boolean onlyIfOff;
     /** What the devices have said before this run switched them. */
     private ClusterEvent.Power foundPower = ClusterEvent.Power.UNKNOWN;
@@ -148,6 +150,11 @@ public final class MethodRun {
                 devices.stream().map(FenceDevice::name).distinct().toList(), DeviceKinds.of(devices), foundPower,
                 outcome.success(), Duration.ofNanos(System.nanoTime() - beganNanos).toMillis(), byCommand,
                 outcome.success() ? outcome.warning().map(line -> victim + " " + line).orElse("") : outcome.why());
+    }
+
+    /** After the run: the times of the calls with which it has cut the node off, for the margins. */
+    public List<Margin> times() {
+        return List.copyOf(times);
     }
 
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
@@ -400,7 +407,8 @@ public final class MethodRun {
         }
         logSpelling(device, input);
         try {
-            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace));
+            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace), victim, device,
+                    metadataOf(device), catalogue.times().andThen(times::add));
             each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
                     end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : end.why()));
             return end;

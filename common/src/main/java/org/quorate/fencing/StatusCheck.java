@@ -121,7 +121,8 @@ public final class StatusCheck {
             throws IOException, InterruptedException {
         var input = AgentInput.of(device, node, Optional.of("status"), metadata);
         long began = System.nanoTime();
-        var end = agents.run(AgentCall.of(program, input, metadata, Pace.PATIENT));
+        var end = agents.run(AgentCall.of(program, input, metadata, Pace.PATIENT), node, device, metadata,
+                catalogue.times());
         if (!end.success() && !end.isStatusOff()) {
             return failed(device, State.UNKNOWN, end.why()
                     + (end.hintsAtOff() ? " (not taken for off without the line \"Status: OFF\")" : ""));

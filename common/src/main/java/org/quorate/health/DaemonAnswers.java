@@ -1,6 +1,7 @@
 package org.quorate.health;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,6 +100,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                         config.stream().flatMap(file -> proofs.notices(file, known, instances)),
                         facts.walk().stream().map(walk -> ProblemKind.WALK_UNFINISHED.ofCluster(walk.command())
                                 .because(walk.progress())),
+                        new MarginProblems(ofMembers(), config, ZoneId::systemDefault).all(),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))
                 .flatMap(some -> some)
                 .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))

@@ -180,6 +180,17 @@ public enum ProblemKind {
             "service clear {0} --keep-bans"),
     VERSION_DIFFERS(Severity.WARNING, "{0} runs version {1} of cluster.conf, not {2}",
             "If this lasts, `ccs_tool status` says why."),
+    TOKEN_MARGIN(Severity.WARNING, "{0} has come close to the token timeout",
+            "A longer silence gets it fenced. Remove the cause, or raise token of totem in cluster.conf."),
+    DISK_MARGIN(Severity.WARNING, "{0} has come close to the timeout of the quorum disk",
+            "A longer wait costs it the disk's votes, and may reboot it. Remove the cause, or raise tko of quorumd in"
+                    + " cluster.conf."),
+    ARBITER_MARGIN(Severity.WARNING, "{0} has come close to the timeout of the arbiter",
+            "A longer wait costs it the arbiter's votes. Remove the cause, or raise tko of quorumd in cluster.conf."),
+    FENCE_MARGIN(Severity.WARNING, "Fence device {1} has come close to the timeout of {2} for {0}",
+            "A slower call could fail. Remove the cause, or raise the agent's timeouts in cluster.conf."),
+    AGENT_MARGIN(Severity.WARNING, "{1} of {0} has come close to the timeout of {2}",
+            "A slower call counts as a failure. Remove the cause, or raise the action's timeout in cluster.conf."),
     NO_SPARE_VOTE(Severity.WARNING, "Quorum depends on {0}",
             "One more failure there stops all services. Restore the missing votes, but " + ProblemKind.LINK_FIRST),
     NO_SECOND_NODE(Severity.WARNING, "{0} has no second node",
@@ -222,6 +233,9 @@ public enum ProblemKind {
     HEAD_START_SHORT(Severity.NOTICE, "race_delay may be too short to fence {0} in time",
             "After a network split, the two nodes could switch each other off. Raise race_delay or remove it, and"
                     + " measure the devices with `quorate drill --fence`."),
+    SMALL_MARGIN(Severity.NOTICE, "A short delay of {0} has come close to a timeout",
+            "It becomes a warning if it happens on three days. Remove the cause, or raise the timeout in"
+                    + " cluster.conf."),
     SERVICE_UNPROVEN(Severity.NOTICE, "{0} has not run {1} as it is defined now",
             "Only a start shows that the present definition works there. Run `quorate drill`."),
     FENCING_UNPROVEN(Severity.NOTICE, "Not every way to fence {0} has been tried",

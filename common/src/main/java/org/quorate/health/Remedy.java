@@ -40,6 +40,16 @@ public enum Remedy {
             + Remedy.OVERRULING),
     CLEAR_ABSENT("The service starts on no other node meanwhile. Run `quorate start {1}`, or make sure that it has"
             + " stopped there and run `quorate service clear {0}`."),
+    RAISE_TOKEN("A longer silence gets {0} fenced. Look for a backup, a snapshot or a network fault at that time, or"
+            + " accept a slower failover with `quorate config set totem token={1}`.", "config set totem token={1}"),
+    RAISE_TKO("A longer wait costs {0} those votes. Remove the cause, or accept a slower failover: run `quorate config"
+            + " set quorumd tko={1} totem token={2}`, and restart the cluster software on one node after the other.",
+            "config set quorumd tko={1} totem token={2}"),
+    RESTART_QDISKD("cluster.conf has a longer timeout already. Restart the cluster software on {0} to apply it."),
+    RAISE_FENCE_TIMEOUT("A slower call could fail. Remove the cause, or allow more time with `quorate config set"
+            + " fencedevice:{1} {3}={4}`.", "config set fencedevice:{1} {3}={4}"),
+    RAISE_AGENT_TIMEOUT("A slower call counts as a failure. Remove the cause, or allow more time with `quorate service"
+            + " set {0} {1} --limit {2}={3}`.", "service set {0} {1} --limit {2}={3}"),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog."),

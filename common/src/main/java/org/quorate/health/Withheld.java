@@ -1,12 +1,19 @@
 package org.quorate.health;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.event.ClusterEvent;
+import org.quorate.margin.Limit;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Margins;
+import org.quorate.margin.Peak;
+import org.quorate.margin.Timed;
+import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 
@@ -16,6 +23,7 @@ import org.quorate.wire.internal.Sighting;
  */
 public final class Withheld {
     private static final String TEXT = "(only root sees the details)";
+    private static final Limit NO_LIMIT_TOLD = new Limit(1, "");
 
     private Withheld() {}
 
@@ -39,6 +47,28 @@ public final class Withheld {
                 one.what().replaceFirst("(?s)(/\\S*)\\s.*", "$1 " + TEXT))).toList();
         return new NodeReadiness(node.node(), node.unchecked(), node.release(), node.file(), lacks, node.atBoot(),
                 from(node.fencing()), node.overdue(), node.hung());
+    }
+
+    /** Without the agents' errors, and the settings of fence devices. */
+    public static MemberProbes from(MemberProbes member) {
+        return member.with(from(member.readiness())).with(member.margins().stream().map(Withheld::fromClose).toList());
+    }
+
+    /** Without those of fence devices, whose limits are among their settings. */
+    public static Margins from(Margins margins) {
+        return new Margins(margins.all().stream().filter(one -> one.timed().kind() != Timed.Kind.FENCE).toList(),
+                margins.unanswered());
+    }
+
+    /** A fence device's close days stay close beside a limit that tells nothing, so all users get one verdict. */
+    private static Margin fromClose(Margin close) {
+        return close.timed().kind() != Timed.Kind.FENCE ? close : new Margin(close.timed(), NO_LIMIT_TOLD, close.days()
+                .stream().map(one -> new Peak(one.atMs(), one.delayMillis(), 0, 0, one.seenBy())).toList());
+    }
+
+    /** The text in place of a margin's times, if its limit is withheld. */
+    static Optional<String> textOf(Margin margin) {
+        return Optional.of(TEXT).filter(_ -> margin.limit().equals(NO_LIMIT_TOLD));
     }
 
     /** Without the causes of failures. */

@@ -35,6 +35,8 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
     public static final String NODES = "nodes";
     /** The argument for a {@link DraftProbe.Request}. */
     public static final String PROBE = "probe";
+    /** The argument for a {@link DraftLimits.Request}. */
+    public static final String LIMITS = "limits";
     /** The program's place below the root of a node. */
     public static final String INSTALLED = "usr/lib/quorate/what-if";
     /** A time for the daemons that a busy node does not exceed. */
@@ -104,6 +106,11 @@ public record PredictorProcess(Paths paths, Duration daemonLimit, Duration limit
     /** Runs the agents of the resources that a draft adds. Only root may cause this. */
     public List<DraftProbe> probe(DraftProbe.Request request) throws IOException {
         return run(List.of(PROBE), request, DraftProbe.Results.class).probes();
+    }
+
+    /** Asks for the limits of agents' calls under a draft. */
+    public DraftLimits limits(DraftLimits.Request request) throws IOException {
+        return run(List.of(LIMITS), request, DraftLimits.class);
     }
 
     /**

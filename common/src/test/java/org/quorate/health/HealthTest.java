@@ -230,7 +230,7 @@ class HealthTest {
     @Test
     void aRemedyHasAtMostTwoSentences() {
         assertThat(Stream.concat(Stream.of(ProblemKind.values()).map(kind -> kind.ofCluster("a", "b", "c").remedy()),
-                Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b", "c")))))
+                Stream.of(Remedy.values()).map(remedy -> remedy.filled(List.of("a", "b", "c", "d", "e")))))
                 .allSatisfy(text -> assertThat(text.split("\\. ")).hasSizeLessThan(3));
     }
 

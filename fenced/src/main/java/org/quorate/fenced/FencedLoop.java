@@ -40,6 +40,8 @@ import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.FenceLimits;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.proof.ProofFiles;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -68,6 +70,7 @@ final class FencedLoop implements Closeable {
     private final Attempts attempts = new Attempts();
     private final KnownNodes nodes = new KnownNodes();
     private final MethodRuns agents;
+    private final PeakReports peaks;
     private final DeviceChecks checks;
     private final DomainMark mark;
     private final FenceMemory memory;
@@ -80,7 +83,8 @@ final class FencedLoop implements Closeable {
     private volatile Optional<HeadStart> headStart = Optional.empty();
 
     FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first, Paths paths) {
-        var catalogue = AgentCatalogue.of(paths);
+        this.peaks = PeakReports.open(paths, "fenced");
+        var catalogue = AgentCatalogue.of(paths).reportingTimes(peaks);
         this.mark = new DomainMark(paths);
         this.memory = new FenceMemory(paths);
         this.recorder = new EventRecorder(paths);
@@ -95,7 +99,8 @@ final class FencedLoop implements Closeable {
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
         this.localRequests = new LocalRequests(loop::tell, decisions, checks, () -> headStart,
-                () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()));
+                () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()),
+                () -> new FenceLimits(config.get(), agent -> catalogue.find(agent).flatMap(catalogue::metadata)));
         nodes.learn(first);
     }
 
@@ -243,6 +248,7 @@ final class FencedLoop implements Closeable {
         loop.close();
         checks.close();
         agents.close();
+        peaks.close();
         mark.remove();
         recorder.flush();
     }

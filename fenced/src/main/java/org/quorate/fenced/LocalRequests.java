@@ -12,6 +12,7 @@ import org.quorate.api.fence.FenceRequest;
 import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fencing.FenceLimits;
 import org.quorate.wire.Refused;
 import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.InternalProtocol;
@@ -27,6 +28,7 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private final DeviceChecks checks;
     private final Supplier<Optional<HeadStart>> headStart;
     private final Supplier<FenceReply.Failures> failures;
+    private final Supplier<FenceLimits> limits;
     private final AtomicLong lastAsk = new AtomicLong();
     private final Map<Long, Asker> askers = new ConcurrentHashMap<>();
     /** The operation that each client has begun or waits for. */
@@ -38,7 +40,9 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
 
     LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, DeviceChecks checks,
-            Supplier<Optional<HeadStart>> headStart, Supplier<FenceReply.Failures> failures) {
+            Supplier<Optional<HeadStart>> headStart, Supplier<FenceReply.Failures> failures,
+            Supplier<FenceLimits> limits) {
+        this.limits = limits;
         this.headStart = headStart;
         this.checks = checks;
         this.eventQueue = eventQueue;
@@ -86,6 +90,11 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
             case InternalRequest.FencingTimed(var time) -> {
                 eventQueue.accept(new FenceEvent.MethodTimed(time));
                 replyTests(session, id);
+            }
+            case InternalRequest.LimitsQuery(var calls) -> {
+                var now = limits.get();
+                session.replyInternal(id,
+                        new InternalReply.Limits(now.config().version(), calls.stream().map(now::of).toList()));
             }
             case InternalRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.replyInternal(id,
                     new InternalReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));

@@ -11,6 +11,7 @@ import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.config.MembershipLimits;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.daemon.ConfigInForce;
 import org.quorate.daemon.Context;
@@ -18,6 +19,9 @@ import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Timed;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
@@ -50,6 +54,7 @@ final class QdiskLoop implements Closeable {
     /** Completed when the core has given its last effect. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final CmanClient cman;
+    private final PeakReports peaks;
 
     QdiskLoop(Context context, ConfigInForce source, String nodeName, QuorumDiskConfig initial, QuorumDisk core,
             DiskCycles disk) throws IOException {
@@ -63,6 +68,7 @@ final class QdiskLoop implements Closeable {
         heuristics = new HeuristicRuns(loop::tell);
         statusFile = new StatusFile(context.paths());
         cman = CmanClient.connect(context.paths(), Qdiskd.NAME, this::told, this::cmanLost);
+        peaks = PeakReports.open(context.paths(), Qdiskd.NAME);
     }
 
     private static Executor thread(String name) {
@@ -81,6 +87,9 @@ final class QdiskLoop implements Closeable {
     private List<QdiskEffect> decide(QdiskEvent event, Moment now) {
         LOG.debug("{}", event);
         var effects = core.on(event, now);
+        core.timeoutUsed().ifPresent(used -> peaks.accept(Margin.ofOne(
+                Timed.ofNode(MembershipLimits.kindOf(initial), nodeName), MembershipLimits.of(initial), used.toMillis(),
+                initial.timing().interval().toMillis(), System.currentTimeMillis())));
         if (event instanceof QdiskEvent.IntervalPassed) {
             statusFile.write(core.report(now));
             if (initial.arbiter().isEmpty()) {
@@ -190,6 +199,7 @@ final class QdiskLoop implements Closeable {
             LOG.warn("could not record the stop on {}; the master will evict this node", disk.name());
         }
         loop.close();
+        peaks.close();
         heuristics.close();
         statusFile.close();
         cman.close();

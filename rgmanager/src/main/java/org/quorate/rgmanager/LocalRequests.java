@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
@@ -17,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.Withheld;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.watch.CallLimits;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.PredictorProcess;
@@ -40,6 +42,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final AgentRequests attributes;
     /** Is told of each request of root that may be an order. */
     private final BiConsumer<Session<RgReply, RgEvent>, Object> orders;
+    private final Supplier<CallLimits> limits;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
     private final Set<Session<RgReply, RgEvent>> subscribers = ConcurrentHashMap.newKeySet();
@@ -51,8 +54,10 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     }
 
     LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks,
-            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, Object> orders) {
+            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, Object> orders,
+            Supplier<CallLimits> limits) {
         this.orders = orders;
+        this.limits = limits;
         this.attributes = attributes;
         this.eventQueue = eventQueue;
         this.predictor = predictor;
@@ -92,6 +97,10 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
             eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
         } else if (request instanceof InternalRequest.ResourcesQuery) {
             eventQueue.accept(new ServicesEvent.ResourcesAsked(open(session, id)));
+        } else if (request instanceof InternalRequest.LimitsQuery(var calls) && session.caller().root()) {
+            var now = limits.get();
+            session.replyInternal(id,
+                    new InternalReply.Limits(now.configuration().version(), calls.stream().map(now::of).toList()));
         } else if (request instanceof InternalRequest.ValueQuery(var node, var name) && session.caller().root()) {
             session.replyInternal(id, new InternalReply.Value(attributes.value(node, name)));
         } else if (request instanceof InternalRequest.SetValue write && session.caller().root()) {

@@ -21,6 +21,7 @@ import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
 import org.quorate.essential.EssentialsSurvey;
 import org.quorate.event.store.EventRecorder;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.EssentialsGuard;
@@ -94,7 +95,7 @@ public final class Rgmanager {
         try {
             int self = cman.status().nodeId();
             loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT),
-                    new EventRecorder(context.paths())));
+                    new EventRecorder(context.paths()), PeakReports.open(context.paths(), "rgmanager")));
             var locks = locks();
             var active = new ActiveMark(context.paths());
             boolean cleanAll = active.set(left) && !options.noInit();

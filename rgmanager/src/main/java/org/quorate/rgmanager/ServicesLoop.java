@@ -17,6 +17,7 @@ import org.quorate.daemon.GroupClient;
 import org.quorate.event.ClusterEvent.GaveUp;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.store.EventRecorder;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.Services;
@@ -29,6 +30,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.rgmanager.watch.CallLimits;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.rgmanager.watch.ServiceAddresses;
@@ -65,7 +67,10 @@ final class ServicesLoop implements Closeable {
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
     private final GroupOutbox outbox = new GroupOutbox(this::send, Clock.MONOTONIC);
     private final EventRecorder recorder;
+    private final PeakReports peaks;
     private Links links;
+    /** Those of the latest cluster.conf. */
+    private volatile CallLimits limits;
     private volatile int running;
 
     /**
@@ -95,17 +100,22 @@ final class ServicesLoop implements Closeable {
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
             Rebooter node, DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
 
-    ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder) {
+    ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
+            PeakReports peaks) {
         this.recorder = recorder;
+        this.peaks = peaks;
+        limits = new CallLimits(configuration);
         var clock = Clock.MONOTONIC;
         core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
-        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests, this::recordOrder);
+        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests, this::recordOrder,
+                () -> limits);
     }
 
     ServicesLoop start(Links through) {
         links = through;
+        links.agents().reportTimes((service, call, took) -> limits.timeOf(service, call, took).ifPresent(peaks));
         loop.start();
         links.cman().group().pulse(WatchedDaemon.RGMANAGER, Pulse.Waits.NONE);
         return this;
@@ -113,6 +123,9 @@ final class ServicesLoop implements Closeable {
 
     /** Drops an event into the event queue, from any thread. */
     void tell(ServicesEvent event) {
+        if (event instanceof ServicesEvent.Configured(var next)) {
+            limits = new CallLimits(next);
+        }
         loop.tell(event);
     }
 
@@ -290,6 +303,7 @@ final class ServicesLoop implements Closeable {
             Thread.currentThread().interrupt();
         }
         loop.close();
+        peaks.close();
         addresses.close();
         files.close();
         Optional.ofNullable(links).ifPresent(all -> all.proofs().close());

@@ -14,6 +14,7 @@ import org.quorate.api.ccs.CcsReply;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
+import org.quorate.ccsd.margin.OwnMargins;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
@@ -29,6 +30,7 @@ public final class StatusQueries {
 
     /** The least time limit, and how long users other than root get the same answer again. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final InternalRequest.MarginsQuery CLOSE_MARGINS = new InternalRequest.MarginsQuery(32, true);
 
     private final String self;
     private final OwnReadiness own;
@@ -37,6 +39,7 @@ public final class StatusQueries {
     private final Peers peers;
     private final ResourceStates resources;
     private final ChangeRelay changes;
+    private final MarginQueries margins;
     /** Guards the two fields below. Root never waits for it. */
     private final Object sharing = new Object();
     private List<MemberProbes> shared;
@@ -79,6 +82,7 @@ public final class StatusQueries {
         this.peers = peers;
         resources = new ResourceStates(paths, self, peers);
         changes = new ChangeRelay(paths, peers);
+        margins = new MarginQueries(self, new OwnMargins(paths, active.get().config().name(), self), active, peers);
     }
 
     /** Begins to ask the agents about a file that has become active. It does not wait. */
@@ -89,6 +93,11 @@ public final class StatusQueries {
     /** The answers about resources. */
     public ResourceStates resources() {
         return resources;
+    }
+
+    /** The answers about margins. */
+    public MarginQueries margins() {
+        return margins;
     }
 
     /** The answers about changes. */
@@ -118,7 +127,11 @@ public final class StatusQueries {
     /** This node's answer to a member. */
     public InternalReply.OwnProbes ownProbes(long limitMillis) {
         var first = state.get();
-        var probes = own.within(Duration.ofMillis(limitMillis), active.get().config());
+        var limit = Duration.ofMillis(limitMillis);
+        var round = new TimedRound(limit);
+        var close = round.start(() -> margins.own(CLOSE_MARGINS, limit).all().stream()
+                .filter(one -> !one.closeDays().isEmpty()).toList());
+        var probes = own.within(limit, active.get().config()).with(round.result(close).orElse(List.of()));
         // An update may have come between the look at the file and that at the active version.
         return new InternalReply.OwnProbes(first.onDisk().equals(first.active()) ? first : state.get(), probes);
     }

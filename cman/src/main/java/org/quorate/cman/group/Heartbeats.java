@@ -65,6 +65,17 @@ final class Heartbeats extends FailureDetection {
     /** Is told when the only other member has gone on alone. */
     private volatile Runnable whenLeft = () -> { };
 
+    /** Is told of each silence that a member has survived. */
+    private volatile Survived whenSurvived = (_, _, _) -> { };
+    /** The {@link System#nanoTime} of the latest sign of life of any other node. */
+    private volatile long heardAt = System.nanoTime();
+
+    /** The receiver of silences for the margins. It must not block. */
+    interface Survived {
+        /** The node is this one if it heard none of several members. */
+        void silence(Address node, Duration lasted, Duration betweenBeats);
+    }
+
     Heartbeats(Duration token, int nodes, LinkStatus links) {
         this.links = links;
         id = ClassConfigurator.getProtocolId(FD_ALL3.class);
@@ -139,6 +150,10 @@ final class Heartbeats extends FailureDetection {
                 .mapToLong(one -> one.getValue().millis()).max().orElse(0);
     }
 
+    void whenSurvived(Survived then) {
+        whenSurvived = then;
+    }
+
     void whenLeft(Runnable then) {
         whenLeft = then;
     }
@@ -159,6 +174,8 @@ final class Heartbeats extends FailureDetection {
 
     @Override
     protected void handleViewChange(View next) {
+        next.getMembers().stream().filter(member -> !view.contains(member)).map(silences::get)
+                .filter(Objects::nonNull).forEach(silence -> silence.timer.joined());
         view = next.getMembers();
         signs.clear();
         links.follow(others());
@@ -207,14 +224,27 @@ final class Heartbeats extends FailureDetection {
         }
         var silence = silences.computeIfAbsent(sender, first -> new Silence(System.nanoTime()));
         if (!onlyIfNew) {
-            silence.broken(System.nanoTime());
+            long now = System.nanoTime();
+            boolean failed = silence.lasts(TimeUnit.MILLISECONDS.toNanos(limitMillis));
+            silence.broken(now);
+            heardAt = now;
+            silence.timer.end(now, mostBetweenLooks(), slowestBeatNanos() * 3 / 2, failed)
+                    .filter(_ -> view.contains(sender))
+                    .ifPresent(ended -> whenSurvived.silence(ended.own() ? local_addr : sender,
+                            Duration.ofNanos(ended.nanos()), Duration.ofNanos(slowestBeatNanos())));
         }
+    }
+
+    private long mostBetweenLooks() {
+        return TimeUnit.MILLISECONDS.toNanos(2 * lookMillis);
     }
 
     @Override
     protected <T> boolean needsToBeSuspected(Address member, T value) {
         var silence = (Silence) value;
-        silence.look(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(2 * lookMillis));
+        long now = System.nanoTime();
+        silence.look(now, mostBetweenLooks());
+        silence.timer.look(now, mostBetweenLooks(), view.size() > 2 && now - heardAt > slowestBeatNanos() * 5 / 4);
         if (silence.begins((long) (slowestBeatNanos() * QUIET_BEATS))) {
             whenQuiet.accept(member);
         }
@@ -332,6 +362,7 @@ final class Heartbeats extends FailureDetection {
      * paused virtual machine, that time says nothing.
      */
     static final class Silence {
+        private final SilenceTimer timer;
         /** When it was last looked at or broken. */
         private long seen;
         private long nanos;
@@ -342,6 +373,7 @@ final class Heartbeats extends FailureDetection {
 
         Silence(long now) {
             seen = now;
+            timer = new SilenceTimer(now);
         }
 
         synchronized void broken(long now) {

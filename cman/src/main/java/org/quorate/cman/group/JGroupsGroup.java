@@ -34,8 +34,11 @@ import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.link.LinkStatus;
 import org.quorate.cman.link.SecondLink;
+import org.quorate.config.MembershipLimits;
 import org.quorate.config.network.Transport;
 import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Timed;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -206,6 +209,15 @@ public final class JGroupsGroup implements GroupTransport {
     /** From now on, each sign of a member's failure goes to this listener, which must not block. */
     public void whenSuspected(Consumer<NodeSuspected> then) {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenSuspected(then);
+    }
+
+    /** From now on, each silence that a member survives is given to {@code times}, which must not block. */
+    public void reportSilences(Consumer<Margin> times) {
+        var heartbeats = channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class);
+        heartbeats.whenSurvived((member, lasted, betweenBeats) -> Optional.ofNullable(NameCache.get(member))
+                .ifPresent(node -> times.accept(Margin.ofOne(Timed.ofNode(Timed.Kind.SILENCE, node),
+                        MembershipLimits.ofToken(heartbeats.token().toMillis()), lasted.toMillis(),
+                        betweenBeats.toMillis(), System.currentTimeMillis()))));
     }
 
     /** Follows the token timeout of a newer cluster.conf. A shorter one is in force once all members have it. */

@@ -26,9 +26,17 @@ public record MarginsReader(Paths paths, String program) {
      * @throws IOException if ccsd does not answer
      */
     public Margins read(int mostOfKind) throws IOException {
+        return ask(new InternalRequest.MarginsQuery(mostOfKind, false));
+    }
+
+    /** The same with only the days that a verdict needs. Root can get all margins this way. */
+    public Margins readBrief(int mostOfKind) throws IOException {
+        return ask(new InternalRequest.MarginsQuery(mostOfKind, true));
+    }
+
+    private Margins ask(InternalRequest query) throws IOException {
         try {
-            return new InternalClient(StatusSocket.of(paths, "ccsd"), program)
-                    .ask(new InternalRequest.MarginsQuery(mostOfKind), LIMIT)
+            return new InternalClient(StatusSocket.of(paths, "ccsd"), program).ask(query, LIMIT)
                     .map(reply -> ((InternalReply.MarginsKept) reply).margins()).orElse(Margins.NONE);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);

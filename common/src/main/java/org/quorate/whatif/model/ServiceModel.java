@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.config.ClusterConfig;
+import org.quorate.margin.Limit;
+import org.quorate.margin.Timed;
 import org.quorate.system.Paths;
 import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
@@ -49,6 +51,9 @@ public interface ServiceModel {
     /** Probes on this machine, which is the named node, the resources that a draft adds. */
     List<DraftProbe> probe(String node, ClusterConfig active, ClusterConfig draft, Paths paths)
             throws IOException, InterruptedException;
+
+    /** The time limits that a configuration puts on these calls of agents. */
+    List<Limit> limits(ClusterConfig config, List<Timed> calls, Paths paths) throws IOException, InterruptedException;
 
     /** The effect of the origin's draft, and then of these orders. It has no votes. */
     Preview effect(Origin origin, List<Plan.Step> orders, Paths paths) throws IOException, InterruptedException;

@@ -10,6 +10,7 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 import org.quorate.config.ClusterConfig;
 import org.quorate.system.Paths;
+import org.quorate.whatif.DraftLimits;
 import org.quorate.whatif.Forecast;
 import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
@@ -40,6 +41,7 @@ public final class Predictor {
             System.out.println(PredictorProcess.encode(switch (args.length == 1 ? "" : args[1]) {
                 case PredictorProcess.PLAN -> preview(input(Plan.class), reader);
                 case PredictorProcess.PROBE -> probe(input(DraftProbe.Request.class));
+                case PredictorProcess.LIMITS -> limits(input(DraftLimits.Request.class));
                 case PredictorProcess.RISKS -> risks(reader);
                 case PredictorProcess.NODES -> new NodePredictor(reader, provided(QuorumModel.class),
                         provided(ServiceModel.class)).preview(input(NodePlan.class));
@@ -119,6 +121,12 @@ public final class Predictor {
         return new DraftProbe.Results(provided(ServiceModel.class).probe(request.node(),
                 ClusterConfig.read(request.active()).toStart().orRefuse("cluster.conf"),
                 ClusterConfig.read(request.draft()).toStart().orRefuse("the draft"), Paths.ofSystem()));
+    }
+
+    private static DraftLimits limits(DraftLimits.Request request) throws IOException, InterruptedException {
+        return new DraftLimits(provided(ServiceModel.class).limits(
+                ClusterConfig.read(request.draft()).toStart().orRefuse("the draft"), request.calls(),
+                Paths.ofSystem()));
     }
 
     private static <T> T provided(Class<T> model) {

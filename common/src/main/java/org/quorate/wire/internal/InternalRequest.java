@@ -50,8 +50,12 @@ public sealed interface InternalRequest {
      */
     record TestDraft(byte[] document, Map<String, String> owners) implements InternalRequest {}
 
-    /** Asks the local ccsd for the {@link InternalReply.MarginsKept} of all members, and another one for its own. */
-    record MarginsQuery(int mostOfKind) implements InternalRequest {}
+    /**
+     * Asks the local ccsd for the {@link InternalReply.MarginsKept} of all members, and another one for its own.
+     *
+     * @param brief whether each has only the days of {@link Margin#brief}
+     */
+    record MarginsQuery(int mostOfKind, boolean brief) implements InternalRequest {}
 
     /** Tells the local ccsd of new peaks, and is answered with an empty {@link InternalReply.MarginsKept}. */
     record PeaksSeen(List<Margin> margins) implements InternalRequest {}

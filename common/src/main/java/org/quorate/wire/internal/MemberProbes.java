@@ -3,6 +3,7 @@ package org.quorate.wire.internal;
 import java.util.List;
 import java.util.Map;
 import org.quorate.api.ccs.NodeReadiness;
+import org.quorate.margin.Margin;
 
 /**
  * All that a member has found out about its own readiness.
@@ -16,11 +17,12 @@ import org.quorate.api.ccs.NodeReadiness;
  * @param essentials        the resources that name what a node lives on, by service
  * @param notUnfenced       those of its failed checks of fence devices that unfencing would end
  * @param headStarts        one if its next failure may start a fence race, else none
+ * @param margins           the tightest of those that it has measured close to their limits
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
         List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
-        List<HeadStart> headStarts) {
+        List<HeadStart> headStarts, List<Margin> margins) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -34,6 +36,16 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         essentials = essentials == null ? List.of() : essentials;
         notUnfenced = notUnfenced == null ? List.of() : notUnfenced;
         headStarts = headStarts == null ? List.of() : headStarts;
+        margins = margins == null ? List.of() : margins;
+    }
+
+    /** A member without margins. */
+    public MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
+            Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
+            List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
+            List<HeadStart> headStarts) {
+        this(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests, essentials,
+                notUnfenced, headStarts, List.of());
     }
 
     /** A member that has not told its proofs. */
@@ -56,6 +68,12 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
         return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
-                essentials, notUnfenced, headStarts);
+                essentials, notUnfenced, headStarts, margins);
+    }
+
+    /** The same with these margins. */
+    public MemberProbes with(List<Margin> close) {
+        return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
+                passedTests, essentials, notUnfenced, headStarts, close);
     }
 }

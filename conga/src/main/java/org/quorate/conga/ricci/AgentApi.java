@@ -22,6 +22,8 @@ import org.quorate.conga.node.QuorumOverride;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
+import org.quorate.health.read.MarginsReader;
+import org.quorate.margin.Margins;
 import org.quorate.whatif.Question;
 
 /** ricci's JSON routes, and the check of the caller's certificate before each. */
@@ -50,7 +52,7 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200,
                 "text/plain; version=0.0.4; charset=utf-8",
-                Metrics.of(node.status().readPredicted(), node.status().links()).getBytes(UTF_8)));
+                Metrics.of(node.status().readPredicted(), node.status().links(), margins()).getBytes(UTF_8)));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
@@ -75,6 +77,15 @@ final class AgentApi implements Router.Endpoint {
                 .describe(predictions.preview(call.body(Predictions.Steps.class))).filtered(node.agents().scrubber()));
         // FULL, because a draft is compared with the stored secrets.
         router.add("POST", V1 + "what-if", Access.FULL, call -> predictions.ask(call.document(Question.class)));
+    }
+
+    /** A silent ccsd is a problem of its own, and must not cost the other metrics. */
+    private Margins margins() {
+        try {
+            return new MarginsReader(node.paths(), "ricci").readBrief(Metrics.MARGINS_OF_KIND);
+        } catch (IOException silent) {
+            return Margins.NONE;
+        }
     }
 
     private void commandRoutes(DryRuns dryRuns) {

@@ -1,5 +1,6 @@
 package org.quorate.conga.ricci;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,14 +15,19 @@ import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
 import org.quorate.health.Survey;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Margins;
 
 /** A node's status in the text format of Prometheus. */
 final class Metrics {
+    /** Keeps the number of series the same however many services there are. */
+    static final int MARGINS_OF_KIND = 32;
+
     private final StringBuilder text = new StringBuilder();
 
     private Metrics() {}
 
-    static String of(NodeStatus status, List<CmanReply.Node> linked) {
+    static String of(NodeStatus status, List<CmanReply.Node> linked, Margins margins) {
         var out = new Metrics();
         out.gauge("member", "Whether this node is a member.", bit(status.member()));
         out.gauge("quorate", "Whether this node's partition is quorate.", bit(status.quorum().quorate()));
@@ -46,6 +52,7 @@ final class Metrics {
         out.gauges("proven_timestamp_seconds", "When a service last ran on a node, or a method or watchdog fenced it.",
                 status.evidence().proofs(), one -> String.join(",", label("kind", one.kind()),
                         label("subject", one.subject()), label("node", one.node())), one -> one.atMs() / 1000);
+        out.margins(margins.tightest(MARGINS_OF_KIND).all());
         out.health(Health.of(Survey.local(status.view())));
         return out.text.toString();
     }
@@ -65,6 +72,28 @@ final class Metrics {
                 one -> bit(one.canTakeOver()));
         gauges("instance_lag_bytes", "How far a replica is behind its primary.",
                 all.stream().filter(one -> one.lagBytes() >= 0).toList(), where, ClusterStatus.Instance::lagBytes);
+    }
+
+    private void margins(List<Margin> all) {
+        Function<Margin, String> what = one -> String.join(",", label("kind", one.timed().kind().text()),
+                label("subject", one.timed().subject()), label("part", one.timed().part()),
+                label("action", one.timed().call()));
+        seconds("margin_longest_seconds", "The longest silence or call of the last 30 days that ended well.", all, what,
+                Margin::longestMillis);
+        seconds("margin_limit_seconds", "Its time limit, if it has one.",
+                all.stream().filter(one -> one.limit().millis() > 0).toList(), what, one -> one.limit().millis());
+        gauges("margin_longest_timestamp_seconds", "When it ended.", all, what, one -> one.longest().atMs() / 1000);
+        gauges("margin_close_peaks", "The number of those days on which it came close to the limit.", all, what,
+                one -> one.closeDays().size());
+    }
+
+    private <T> void seconds(String name, String help, List<T> all, Function<T, String> labels,
+            ToLongFunction<T> millis) {
+        head(name, help);
+        for (T one : all) {
+            text.append("quorate_" + name + "{" + labels.apply(one) + "} "
+                    + BigDecimal.valueOf(millis.applyAsLong(one), 3).toPlainString() + "\n");
+        }
     }
 
     private void health(Health health) {

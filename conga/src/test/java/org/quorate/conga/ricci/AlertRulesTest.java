@@ -37,7 +37,7 @@ class AlertRulesTest {
 
     @Test
     void metricsAreWellFormed() throws Exception {
-        promtool(Metrics.of(NodeStatus.stopped(List.of()), List.of()), "check", "metrics");
+        promtool(Metrics.of(NodeStatus.stopped(List.of()), List.of(), MetricsTest.margins(2)), "check", "metrics");
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.Link;
@@ -19,6 +21,10 @@ import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.ProblemKind;
+import org.quorate.margin.Limit;
+import org.quorate.margin.Margin;
+import org.quorate.margin.Margins;
+import org.quorate.margin.Timed;
 
 class MetricsTest {
     private static final NodeStatus STATUS = NodeStatus.stopped(List.of());
@@ -34,7 +40,7 @@ class MetricsTest {
                 List.of(new ClusterStatus.Node("n1", 1, 1, "member", true, false, 1, 0, 0, List.of())), true, false,
                 List.of(), List.of(), List.of(new ClusterStatus.Instance("service:db", "n1", "failed", "", "")),
                 Evidence.NONE);
-        assertThat(Metrics.of(status, List.of()).lines()).contains(
+        assertThat(Metrics.of(status, List.of(), Margins.NONE).lines()).contains(
                 "quorate_instance_state{service=\"service:db\",node=\"n1\",state=\"failed\"} 1",
                 "quorate_health{verdict=\"warning\"} 1", "quorate_health{verdict=\"well\"} 0",
                 "quorate_problems{kind=\"instance-failed\",severity=\"warning\",subject=\"service:db\"} 1");
@@ -47,7 +53,7 @@ class MetricsTest {
                         false, 5_000_000_000L)),
                 new Evidence(List.of(), Map.of(), List.of(), List.of(),
                         List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of(), List.of()));
-        assertThat(Metrics.of(status, List.of()).lines()).contains(
+        assertThat(Metrics.of(status, List.of(), Margins.NONE).lines()).contains(
                 "quorate_instance_role{service=\"db\",node=\"n1\",role=\"replica\"} 1",
                 "quorate_instance_score{service=\"db\",node=\"n1\"} -1",
                 "quorate_instance_can_take_over{service=\"db\",node=\"n1\"} 0",
@@ -59,14 +65,15 @@ class MetricsTest {
 
     @Test
     void countsEveryKindOfProblem() {
-        assertThat(Metrics.of(STATUS, List.of()).lines().filter(line -> line.startsWith("quorate_problems_of_kind{")))
+        assertThat(Metrics.of(STATUS, List.of(), Margins.NONE).lines()
+                .filter(line -> line.startsWith("quorate_problems_of_kind{")))
                 .hasSameSizeAs(ProblemKind.values()).filteredOn(line -> !line.endsWith(" 0"))
                 .containsExactly("quorate_problems_of_kind{kind=\"no-member\",severity=\"unknown\"} 1");
     }
 
     @Test
     void guideAndAlertRulesNameTheseMetrics() throws IOException {
-        var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP))));
+        var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP)), Margins.NONE));
         assertThat(names(Files.readString(Path.of("../docs/monitoring.md")))).isEqualTo(names);
         assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
         assertThat(names(Files.readString(Path.of("../docs/grafana.json")))).isSubsetOf(names);
@@ -80,11 +87,34 @@ class MetricsTest {
     @Test
     void hasAGaugeForEachLinkWhoseStateIsKnown() {
         String text = Metrics.of(STATUS, List.of(node("n2", Link.DOWN, Link.UP), node("n3", Link.UP, Link.UNUSED),
-                node("n4", Link.UNKNOWN, Link.UNKNOWN)));
+                node("n4", Link.UNKNOWN, Link.UNKNOWN)), Margins.NONE);
 
         assertThat(text.lines().filter(line -> line.startsWith("quorate_link_up"))).containsExactly(
                 "quorate_link_up{node=\"n2\",link=\"1\"} 0", "quorate_link_up{node=\"n2\",link=\"2\"} 1",
                 "quorate_link_up{node=\"n3\",link=\"1\"} 1");
-        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())))).doesNotContain("link_up");
+        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())), Margins.NONE))
+                .doesNotContain("link_up");
+    }
+
+    /** A silence of 8.25 of 10 s, and so many services whose checks take 1 ms more each. */
+    static Margins margins(int services) {
+        var silence = Margin.ofOne(Timed.ofNode(Timed.Kind.SILENCE, "n2"), new Limit(10_000, "token"), 8250, 1000,
+                7000);
+        return new Margins(Stream.concat(Stream.of(silence), IntStream.rangeClosed(1, services).mapToObj(number ->
+                Margin.ofOne(new Timed(Timed.Kind.AGENT, "service:s" + number, "fs:a\"b", "status", 10),
+                        new Limit(1000, "timeout"), number, 0, 9000))).toList(), List.of());
+    }
+
+    @Test
+    void hasTheTightestMarginsOfEachKind() {
+        var lines = Metrics.of(STATUS, List.of(), margins(1000)).lines()
+                .filter(line -> line.startsWith("quorate_margin_")).toList();
+        String silence = "{kind=\"silence\",subject=\"n2\",part=\"\",action=\"\"} ";
+
+        assertThat(lines).hasSize(4 * (1 + 32)).contains("quorate_margin_longest_seconds" + silence + "8.250",
+                "quorate_margin_limit_seconds" + silence + "10.000", "quorate_margin_close_peaks" + silence + "1",
+                "quorate_margin_longest_timestamp_seconds" + silence + "7",
+                "quorate_margin_longest_seconds{kind=\"agent\",subject=\"service:s969\",part=\"fs:a\\\"b\","
+                        + "action=\"status:10\"} 0.969");
     }
 }

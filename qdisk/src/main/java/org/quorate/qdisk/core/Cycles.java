@@ -1,6 +1,7 @@
 package org.quorate.qdisk.core;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,6 +30,9 @@ final class Cycles {
     /** The causes of those that have been logged. An outage can end in another fault, with another remedy. */
     private final SortedSet<String> causes = new TreeSet<>();
 
+    /** How long the last cycle took that succeeded. */
+    private Duration lastTook = Duration.ZERO;
+
     Cycles(NodeId self, Duration timeout, Moment now) {
         this.self = self;
         this.timeout = timeout;
@@ -52,7 +56,16 @@ final class Cycles {
         return written.map(own::isSameWrite).orElse(true);
     }
 
-    void succeeded(List<QdiskEffect> effects) {
+    /**
+     * The part of the timeout that has passed when a cycle succeeds now; empty after an outage. A late start of the
+     * cycle, as after a pause of this node, is not the disk's fault and does not count.
+     */
+    Optional<Duration> timeoutUsed(Duration interval, Moment now) {
+        var between = Collections.min(List.of(lastSuccess.until(start), lastTook.plus(interval)));
+        return errors > 0 || isOverdue(now) ? Optional.empty() : Optional.of(between.plus(start.until(now)));
+    }
+
+    void succeeded(Moment now, List<QdiskEffect> effects) {
         if (errors > 0) {
             effects.add(new QdiskEffect.Log("The quorum disk works again; failed cycles: " + errors));
         }
@@ -60,6 +73,7 @@ final class Cycles {
         errors = 0;
         causes.clear();
         lastSuccess = start;
+        lastTook = start.until(now);
     }
 
     void failed(String why, List<QdiskEffect> effects) {

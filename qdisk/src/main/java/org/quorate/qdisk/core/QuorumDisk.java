@@ -60,6 +60,8 @@ public final class QuorumDisk {
     private boolean joined;
     /** Whether this node has asked to be in {@link DiskGroups#LAST_NODE}, and not to leave it since. */
     private boolean lastNode;
+    /** For the margins only; empty unless the latest event was the end of a cycle. */
+    private Optional<Duration> timeoutUsed = Optional.empty();
     /** Whether the core has given its last effect. */
     private boolean ended;
 
@@ -90,6 +92,7 @@ public final class QuorumDisk {
 
     /** Takes an event and returns what to do about it, in order. */
     public List<QdiskEffect> on(QdiskEvent event, Moment now) {
+        timeoutUsed = Optional.empty();
         if (ended) {
             return List.of();
         }
@@ -130,6 +133,11 @@ public final class QuorumDisk {
         }
         assert state == DiskState.RUNNING || !election.claims() : "a claim in state " + state;
         return effects;
+    }
+
+    /** The part of the timeout that had passed if the latest event was a cycle's success in time, after the start. */
+    public Optional<Duration> timeoutUsed() {
+        return timeoutUsed;
     }
 
     /** The present state, for the status file. */
@@ -180,7 +188,8 @@ public final class QuorumDisk {
                 || cycles.isOverdue(now) && state != DiskState.INITIALIZING) {
             sharedFault.diskReturned(now);
         }
-        cycles.succeeded(effects);
+        timeoutUsed = cycles.timeoutUsed(timing.interval(), now).filter(_ -> state != DiskState.INITIALIZING);
+        cycles.succeeded(now, effects);
         if (cycles.written().isEmpty()) {
             peers.inherit(blocks.getOrDefault(self, StatusBlock.unused(self)));
             records.inherit(read.areas(), incarnation, effects);

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.agent;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,12 @@ public final class AgentRuns implements AutoCloseable {
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
+    private volatile Times times = (_, _, _) -> { };
+
+    /** The receiver of the times of successful calls. It must not block. */
+    public interface Times {
+        void passed(ServiceName service, RunAgent call, Duration took);
+    }
 
     /**
      * Nothing runs.
@@ -56,6 +63,11 @@ public final class AgentRuns implements AutoCloseable {
         this.folder = folder;
         this.guard = guard;
         output = OutputFiles.in(logs);
+    }
+
+    /** From now on, the time of each successful call is told. */
+    public void reportTimes(Times next) {
+        times = next;
     }
 
     /**
@@ -104,7 +116,7 @@ public final class AgentRuns implements AutoCloseable {
         try {
             OptionalInt exit = guard.map(one -> one.answer(run, said::note)).orElse(OptionalInt.empty());
             if (exit.isEmpty()) {
-                exit = Shortage.outlast(what, run.timeout(), () -> runUnlessStarved(run, said));
+                exit = Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
             }
             if (exit.isPresent()) {
                 code = EssentialsGuard.translated(run, exit.getAsInt());
@@ -130,6 +142,16 @@ public final class AgentRuns implements AutoCloseable {
         // Checks that pass are nearly all calls, and only a probe's success is ever explained.
         String why = code == 0 && !run.isProbe() ? "" : said.cause(cause != Cause.EXITED);
         return new AgentEnded(service, run.node(), code, why, cause, identity.get());
+    }
+
+    private OptionalInt runTimed(ServiceName service, RunAgent run, AgentOutput said)
+            throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        var exit = runUnlessStarved(run, said);
+        if (exit.equals(OptionalInt.of(0)) || exit.equals(OptionalInt.of(AgentExit.PROMOTED))) {
+            times.passed(service, run, Duration.ofNanos(System.nanoTime() - began));
+        }
+        return exit;
     }
 
     /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */

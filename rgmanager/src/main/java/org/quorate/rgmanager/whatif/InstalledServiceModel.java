@@ -10,6 +10,8 @@ import org.quorate.agents.OcfFolder;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.Element;
+import org.quorate.margin.Limit;
+import org.quorate.margin.Timed;
 import org.quorate.rgmanager.AttributeFile;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
@@ -18,6 +20,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.rgmanager.watch.CallLimits;
 import org.quorate.system.Paths;
 import org.quorate.whatif.NodePlan;
 import org.quorate.whatif.Outcome;
@@ -73,6 +76,13 @@ public final class InstalledServiceModel implements ServiceModel {
         var rules = rules(new Origin(active, Optional.empty(), Optional.of(draft), Map.of()), List.of(), paths);
         return new DraftProber(node, paths.agentFolder()).probe(
                 new AddedResources(ServiceConfiguration.read(active, rules), ServiceConfiguration.read(draft, rules)));
+    }
+
+    @Override
+    public List<Limit> limits(ClusterConfig config, List<Timed> calls, Paths paths)
+            throws IOException, InterruptedException {
+        var rules = rules(new Origin(config, Optional.empty(), Optional.empty(), Map.of()), List.of(), paths);
+        return calls.stream().map(new CallLimits(ServiceConfiguration.read(config, rules))::of).toList();
     }
 
     private static ManagerSnapshot state(Origin origin) throws IOException {

@@ -143,13 +143,18 @@ final class Cluster implements AutoCloseable {
                 .until(verdicts::now, found -> !Collections.disjoint(found, List.of(kinds)));
     }
 
-    /** Waits for the verdict "well" on all nodes. It acknowledges a recovery, whose warning would last 10 minutes. */
+    /**
+     * Waits for the verdict "well" on all nodes. It acknowledges a recovery, whose warning would last 10 minutes, and
+     * a fault that has ended just before a timeout, whose warning would last 30 days.
+     */
     void awaitWell() {
         Blade first = nodes().getFirst();
         waiting("the verdict well").pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
             if (verdicts.now().equals(Set.of("service-recovered"))) {
                 first.run("sh", "-c", "clusvcadm -Z shop && clusvcadm -U shop").text();
             }
+            verdicts.now().stream().filter(kind -> kind.endsWith("-margin")).forEach(kind ->
+                    first.run("quorate", "accept", kind, "--for", "1d", "--reason", "the test's fault was that long"));
             assertThat(verdicts.now()).isEmpty();
             assertThat(asNobody(first, "quorate check -t 20").out()).startsWith("OK: ordinary is well");
         });

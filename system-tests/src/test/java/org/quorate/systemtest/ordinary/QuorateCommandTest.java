@@ -63,6 +63,23 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void aSlowStartIsAWarningUntilItsTimeoutIsRaised() {
+        cluster.nodes().forEach(node -> sh(node, "sed 's/start)/start) sleep 3.1;/' /etc/app > /etc/late;"
+                + " chmod +x /etc/late"));
+        exits(0, "quorate service add late script file=/etc/late");
+        cluster.await("the margin", () -> first().run(Cluster.PATIENCE, "quorate", "service", "set", "late",
+                "late-script", "--limit", "start=3", "-n").status() == 4);
+
+        assertThat(exits(0, "quorate service set late late-script --limit start=4 --force"))
+                .contains("start of script:late-script on node", "its limit would be 4 s");
+        String report = Cluster.asNobody(cluster.nodes().getLast(), "quorate check -t 20").out();
+        assertThat(report).startsWith("WARNING: ").containsPattern("script:late-script on node. took [\\d.]+ of 4 s");
+
+        exits(0, report.replaceFirst("(?s).*(quorate service set late \\S+ --limit start=\\d+).*", "$1"));
+        assertThat(exits(0, "quorate check -t 20")).startsWith("OK");
+    }
+
+    @Test
     void aPausedDependentIsNamedAndADeadProgramIsFoundAtOnce() {
         exits(0, ADD_FOLLOWER + " && quorate service pause app");
         assertThat(exits(4, "quorate service stop shop -n")).contains("service:app is paused", "without service:shop");

@@ -16,6 +16,7 @@ import org.quorate.fencing.DeviceResult;
 import org.quorate.fencing.FenceAgentProcess;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.TestReport;
+import org.quorate.margin.report.PeakReports;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.MethodTime;
@@ -104,7 +105,8 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
     }
 
     /**
-     * Tells this node's fenced how long a method took, for the head start in a fence race.
+     * Tells this node's fenced how long a method took, for the head start in a fence race, and its ccsd for the
+     * margins.
      *
      * @param knownRunning whether the node is known to have run until then
      */
@@ -112,6 +114,7 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         String method = node.methods().get(hit.method()).fingerprint();
         hit.run().took(knownRunning).ifPresent(took -> TestReport.tell(paths, "fence_node",
                 new InternalRequest.FencingTimed(new MethodTime(node.name(), method, took.toMillis()))));
+        PeakReports.sendNow(paths, "fence_node", hit.run().times());
     }
 
     /**

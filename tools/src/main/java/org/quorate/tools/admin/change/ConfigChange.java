@@ -58,7 +58,7 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
             return PlannedChange.none("cluster.conf stays at version " + active.config().version()
                     + ", which has this content.");
         }
-        var effect = ofFile();
+        var effect = ofFile().and(new BrokenMargins(active, new Draft(next())).effect());
         var copies = new Renamings(active.names(), draft.names()).steps();
         for (var copy : copies) {
             effect = effect.noting(copy.resource() + " takes over the orders of " + copy.service() + ".");

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.config;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,6 +76,22 @@ public final class ConfigCommand {
     @Command(name = "edit", description = "Open a copy of cluster.conf in $VISUAL or $EDITOR, and apply it.")
     int edit(@Mixin ChangeOptions options) throws IOException, InterruptedException {
         return new EditSession(ActiveConfig.read(Paths.ofSystem()), options).run();
+    }
+
+    @Command(name = "set", description = "Change settings of totem, quorumd, fence_daemon or a fencedevice:NAME.",
+            footer = "%nExample: quorate config set totem token=16000")
+    int set(@Mixin ChangeOptions options, @Parameters(arity = "1..*", paramLabel = "SECTION|KEY=VALUE",
+            description = "Each section is followed by its settings. An empty value removes one.") List<String> words)
+            throws IOException, InterruptedException {
+        var sections = SectionWords.parse(words);
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            var draft = active.draft();
+            for (var section : sections) {
+                draft = section.edit(draft);
+            }
+            return new ConfigChange(active, draft, "quorate config set").plan();
+        });
     }
 
     @Command(name = "diff", description = "Show the last change, the changes since a version, or those of a file.")

@@ -81,16 +81,23 @@ public final class ServiceCommand {
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "[RESOURCE] KEY=VALUE",
                     description = "An empty value removes a setting.") List<String> words,
             @Option(names = "--check", paramLabel = "TIME", description = "How often the resource is checked.")
-            Optional<String> check) throws IOException, InterruptedException {
+            Optional<String> check,
+            @Option(names = "--limit", paramLabel = "ACTION=TIME", description = "The timeout of one of its actions.")
+            Optional<String> limit) throws IOException, InterruptedException {
         var resource = Optional.of(words.getFirst()).filter(word -> !Settings.isOne(word));
         var settings = Settings.parse(words.subList(resource.isPresent() ? 1 : 0, words.size()));
-        if (check.isPresent() ? resource.isEmpty() : settings.isEmpty()) {
-            throw new WrongInput("give KEY=VALUE, or a resource and --check");
+        if (check.isPresent() || limit.isPresent() ? resource.isEmpty() : settings.isEmpty()) {
+            throw new WrongInput("give KEY=VALUE, or a resource and --check or --limit");
         }
         var interval = time("--check", check);
-        return edit(options, "set", service, drafts -> check.isEmpty() ? drafts.set(resource, settings)
-                : new ServiceDrafts(drafts.checkEvery(resource.orElseThrow(), interval), service)
-                        .set(resource, settings));
+        var timeout = limit.isPresent() ? Optional.of(ActionLimit.parse(limit.get())) : Optional.<ActionLimit>empty();
+        return edit(options, "set", service, drafts -> {
+            var draft = check.isEmpty() ? drafts.file() : drafts.checkEvery(resource.orElseThrow(), interval);
+            if (timeout.isPresent()) {
+                draft = new ServiceDrafts(draft, service).limit(resource.orElseThrow(), timeout.get());
+            }
+            return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, settings);
+        });
     }
 
     @Command(name = "prefer", description = "Let a service prefer these nodes, in this order. Without any, end that.")

@@ -111,6 +111,14 @@ public record ServiceDrafts(Draft file, String service) {
         });
     }
 
+    /** Sets the timeout of a resource's action. A virtual machine is its own resource. */
+    Draft limit(String resource, ActionLimit limit) throws WrongInput {
+        return file.edited((edit, names) -> {
+            var root = names.service(service);
+            limit.writeTo(Names.nameOf(root).text().equals(resource) ? root : definition(names, resource), edit);
+        });
+    }
+
     /** Gives the service an ordered failover domain of its own with these nodes first, or ends that for none. */
     Draft prefer(List<String> nodes) throws WrongInput {
         var present = file.names().service(service).attribute("domain").filter(name -> !name.equals(ownDomain()));

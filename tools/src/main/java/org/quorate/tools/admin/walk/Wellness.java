@@ -37,6 +37,9 @@ record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
         var services = retried.stream().map(HealthProblem::subject).toList();
         return problems.stream().filter(one -> one.weight() != Severity.NOTICE && !retried.contains(one)
                         && !one.is(ProblemKind.WALK_UNFINISHED)
+                        // A margin tells of the past, and a drill's own calls may have narrowed it.
+                        && !one.is(ProblemKind.TOKEN_MARGIN, ProblemKind.DISK_MARGIN, ProblemKind.ARBITER_MARGIN,
+                                ProblemKind.FENCE_MARGIN, ProblemKind.AGENT_MARGIN)
                         && !(mode.patches() && one.is(ProblemKind.RELEASE_DIFFERS))
                         && !(one.is(ProblemKind.NO_FAILOVER, ProblemKind.NO_READY_NODE)
                                 && services.contains(one.subject()))

@@ -171,4 +171,20 @@ class ServiceDraftsTest {
         assertThatThrownBy(() -> of(RM, "web").remove(Optional.of("ap"))).hasMessageEndingWith("\"app\"?");
         assertThatThrownBy(() -> of(RM, "web").prefer(List.of("m1"))).hasMessageEndingWith("\"n1\"?");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        app | start=2m              | file=/app (action name=start timeout=120))
+        app | start=2m start=9      | file=/app (action name=start timeout=9))
+        app | status=5 status=9     | file=/app (action name=status depth=0 timeout=9))
+        app | status=5 status:10=9  | depth=0 timeout=5, action name=status depth=10 timeout=9))
+        ip:10.0.0.1 | stop=9        | ip address=10.0.0.1 (action name=stop timeout=9)
+        """)
+    void aLimitIsAnActionOfTheDefinition(String resource, String limits, String expected) throws WrongInput {
+        var drafts = of(RM, "web");
+        for (String limit : limits.split(" ")) {
+            drafts = new ServiceDrafts(drafts.limit(resource, ActionLimit.parse(limit)), "web");
+        }
+        assertThat(shape(drafts.file().names().root())).contains(expected);
+    }
 }
