@@ -17,6 +17,7 @@ public enum Phrase {
     UNMANAGED("unmanaged", "paused"),
     IS_FROZEN(ServiceResult.FROZEN.text(), "Failure"),
     DRAINED("in maintenance", "drained"),
+    ILLEGAL("illegal", "ruled out"),
 
     TO_START("enable", "start"),
     TO_MOVE("relocate", "move"),

@@ -128,6 +128,19 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         return Optional.of(output).filter(text -> !text.isEmpty()).map(text -> text + told);
     }
 
+    /** The verb for what a person does to end a stray copy. */
+    public String remover() {
+        if (kind == Kind.WHOLE || kind == Kind.PROMOTED) {
+            return kind == Kind.WHOLE ? "stop" : "demote";
+        }
+        return switch (name().split(":", 2)[0]) {
+            case "ip" -> "remove";
+            case "fs", "netfs", "clusterfs" -> "unmount";
+            case "lvm" -> "deactivate";
+            default -> "stop";
+        };
+    }
+
     /** The finding as a sentence, without the agent's words. */
     public String words(String nodeName) {
         String name = name();

@@ -199,7 +199,7 @@ public final class ChangePreview {
                     boolean blocks = SightingRules.objects(seen) && !idle.contains(seen.service())
                             && !cluster.isHandsOff(seen.node());
                     (blocks ? risks : remarks).add(seen.words(node) + (blocks ? "; "
-                            + (seen.kind().isStray() ? "stop or unmount it" : "repair it") + " there first. If that is"
+                            + (seen.kind().isStray() ? seen.remover() : "repair") + " it there first. If that is"
                             + " wrong, give it " + ProbeExemption.setting(node) + ", at the risk of two copies" : ""));
                 });
     }

@@ -34,8 +34,7 @@ public record ColdStartPreview(ServiceConfiguration configuration, StoredAttribu
         var remarks = new ArrayList<String>();
         Position.allIn(cluster).forEach((service, end) -> {
             if (end.runs()) {
-                starts.add(new ServiceChange(service, ServiceChange.Kind.RESTARTED, 0,
-                        "it starts where its policy allows", List.of()));
+                starts.add(new ServiceChange(service, ServiceChange.Kind.RESTARTED, 0, "it starts", List.of()));
             } else {
                 remarks.add(service + (paused.contains(service) ? " stays paused." : end.obstacle()
                         .map(why -> " stays down. " + why.marked()).orElse(" stays stopped.")));

@@ -121,7 +121,7 @@ final class RehearsedChanges {
         if (!old.has(service) && end.runs() && agents.runsAsFound(end.node(), service)) {
             return change.apply(Kind.ADDED, adoption(owners));
         } else if (!old.has(service)) {
-            return change.apply(Kind.ADDED, end.runs() ? "it starts where its policy allows"
+            return change.apply(Kind.ADDED, end.runs() ? "it starts" + on(owners)
                     : !end.isDisabled() ? whyDown(service)
                     : now.policy(service).autostart() ? "an order keeps it stopped" : "its autostart is off");
         } else if (!now.has(service)) {

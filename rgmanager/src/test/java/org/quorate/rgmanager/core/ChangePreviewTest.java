@@ -58,9 +58,9 @@ class ChangePreviewTest {
             | service:a keeps running, but some resources change + restart client:c: options changes from (hidden) to \
               ro | options may hold a password
           <service name='a'/> | <service name='b'/> | service:a stops and is removed: it is not in the new \
-              configuration + service:b is new: it starts where its policy allows | one goes, one comes
+              configuration + service:b is new: it starts on n1 | one goes, one comes
           <guest name='a'/> | <service name='b'/> | guest:a is removed but keeps running, unmanaged: it is not in \
-              the new configuration + service:b is new: it starts where its policy allows | guests are left alone
+              the new configuration + service:b is new: it starts on n1 | guests are left alone
           <service name='a'><client name='c' target='*'><shared name='s'/></client><shared name='t'/></service> \
             | <service name='a'><client name='c' target='x'><shared name='s'/></client><shared name='t'/></service> \
             | service:a keeps running, but some resources change + restart client:c/shared:s: it is below client:c + \
@@ -80,7 +80,7 @@ class ChangePreviewTest {
           <resources><service name='a'/></resources><service ref='a'/> | <resources><service name='a'/></resources> \
             | service:a stops and is removed: it is not in the new configuration | a service that is a mere resource now
           <resources><service name='a'/></resources> | <resources><service name='a'/></resources><service ref='a'/> \
-            | service:a is new: it starts where its policy allows | a resource that is a service now
+            | service:a is new: it starts on n1 | a resource that is a service now
         """)
     void describesAChange(String old, String now, String lines, String because) {
         assertThat(lines(ChangePreview.ifAllRan(configuration(old), configuration(now)))).as(because)

@@ -197,7 +197,7 @@ class HandsOffTest {
         cluster.pass(60);
 
         assertThat(cluster.nodeOf("new")).as(cluster::story).isZero();
-        assertThat(cluster.why("new").waitsFor()).contains("may still be in use on n1");
+        assertThat(cluster.why("new").waitsFor()).startsWith("a resource: ").contains("may still be in use on n1");
         startDaemons(1);
         give(new HandsOn(1, false), SUCCESS);
         assertThat(List.of(cluster.nodeOf("web"), cluster.nodeOf("new"))).as(cluster::story).containsExactly(0, 2);

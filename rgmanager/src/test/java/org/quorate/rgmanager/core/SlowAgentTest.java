@@ -130,7 +130,7 @@ class SlowAgentTest {
 
         assertThat(cluster.log()).contains("postpone version 2 on n1: it waits for the agents of service:job")
                 .containsPattern("start on script \"job\" has been running on n1 for 3\\d s; its limit is 1800 s");
-        assertThat(cluster.waitsFor()).startsWith("start on script \"job\" has been running on n1 for 4");
+        assertThat(cluster.waitsFor()).startsWith("an agent: start on script \"job\" has been running on n1 for 4");
         assertThat(nodesWith("more")).isEmpty();
         cluster.pass(70);
         assertThat(nodesWith("more")).containsExactly(1);

@@ -57,7 +57,7 @@ class RgTestTest {
         assertThat(output()).isEqualTo("""
                 service:web keeps running, but some resources change
                   restart     app:a: fail changes from x to y
-                guest:g is new: it starts where its policy allows
+                guest:g is new: it starts on node 1
                 """);
         assertThat(folder.resolve("calls")).doesNotExist();
         assertThat(run("effect", conf("one", ""))).isEqualTo(255);

@@ -113,7 +113,7 @@ class PostgresOperationTest {
             awaitReplicas();
             assertThat(primary).isNotEqualTo(before);
             assertThat(printed).contains("switch over, restart on node" + before + ".").containsPattern(
-                    "service:db on node" + before + " restarts: .*it moves to node");
+                    "service:db on node" + before + " is interrupted: .*it moves to node");
             assertThat(Nodes.ALL).noneMatch(node -> starts.contains(startOf(node)));
             commits.assertNoneLost();
         }

@@ -27,7 +27,7 @@ interface UpdateCases extends Cases {
                     reconfigure ocf:web-dummy: fake is new: other
                   service:db on amcluster2 is left alone
                 """, " stops and is removed: it is not in the new configuration\n",
-                "  service:fresh is new: it starts where its policy allows\n",
+                "  service:fresh is new: it starts on amcluster",
                 "Interrupted: service:cold\nNothing was changed.\n");
         assertThat(running()).isEqualTo(before);
         String epoch = epoch();

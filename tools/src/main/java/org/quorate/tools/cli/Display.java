@@ -1,5 +1,8 @@
 package org.quorate.tools.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +62,15 @@ public record Display(int columns, boolean colour) {
     /** Whether standard output is a terminal that understands escape sequences. */
     public static boolean isTerminal() {
         return System.getProperty(TERMINAL) != null && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /** Whether standard error goes to the same place as standard output. */
+    public static boolean alsoShowsErrors() {
+        try {
+            return Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/self/fd/2"));
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     /** The word in this paint, if there is colour. */

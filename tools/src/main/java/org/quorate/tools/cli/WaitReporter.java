@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 /** Prints why a command is still waiting: after three seconds, and again whenever the reason changes. */
 public final class WaitReporter implements Closeable {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
+    private static final String SECONDS = "\\b\\d+ s\\b";
 
     private final CountDownLatch done = new CountDownLatch(1);
 
@@ -31,7 +32,7 @@ public final class WaitReporter implements Closeable {
         try {
             while (!done.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 String line = reason.get();
-                if (done.getCount() > 0 && !line.isEmpty() && !line.equals(last)) {
+                if (done.getCount() > 0 && isNews(line, last)) {
                     err.println(program + ": still waiting: " + line);
                     last = line;
                 }
@@ -39,6 +40,11 @@ public final class WaitReporter implements Closeable {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A reason that only counts the seconds on is the same reason. */
+    static boolean isNews(String line, String last) {
+        return !line.isEmpty() && !line.replaceAll(SECONDS, "").equals(last.replaceAll(SECONDS, ""));
     }
 
     @Override

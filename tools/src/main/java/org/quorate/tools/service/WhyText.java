@@ -47,8 +47,9 @@ public final class WhyText {
                 Table.printable(EventText.of(one.event()))));
         text.append("\nScores:\n");
         int width = explanation.nodes().stream().mapToInt(n -> n.name().length()).max().orElse(1);
-        explanation.nodes().forEach(n -> line("  %-" + width + "s  %-7s  %-7s  %s", n.name(),
-                n.online() ? "online" : "offline", scoreOf(n), n.why()));
+        String illegal = wording.text(Phrase.ILLEGAL.mark());
+        explanation.nodes().forEach(n -> line("  %-" + width + "s  %-7s  %-" + illegal.length() + "s  %s", n.name(),
+                n.online() ? "online" : "offline", scoreOf(n, illegal), n.why()));
         text.append("\nPolicy:\n");
         policy(explanation.policy(), wording);
         text.append("\nRecent decisions, newest last:\n");
@@ -77,8 +78,8 @@ public final class WhyText {
     }
 
     /** A node with a good score that is taken by what runs there is none to start it on. */
-    private static String scoreOf(Explanation.Node node) {
-        return node.room() || node.score().equals("illegal") ? node.score() : "taken";
+    private static String scoreOf(Explanation.Node node, String illegal) {
+        return node.score().equals("illegal") ? illegal : node.room() ? node.score() : "taken";
     }
 
     private void policy(Explanation.Policy policy, Wording wording) {

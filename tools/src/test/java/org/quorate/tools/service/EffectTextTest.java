@@ -33,14 +33,14 @@ class EffectTextTest {
                         "device changes from /dev/a to /dev/b")),
                 change("old", Kind.REMOVED, 3, "it is not in the new configuration"),
                 change("off", Kind.REMOVED, 0, "it is not in the new configuration"),
-                change("new", Kind.ADDED, 0, "it starts where its policy allows")), List.of("odd")))).containsExactly(
+                change("new", Kind.ADDED, 0, "it starts on am1")), List.of("odd")))).containsExactly(
                 "Services:",
                 "  service:db on am2 is left alone",
                 "  service:web on am2 keeps running, but some resources change",
                 "    restart     fs:data: device changes from /dev/a to /dev/b",
                 "  service:old on node 3 stops and is removed: it is not in the new configuration",
                 "  service:off (not running) stops and is removed: it is not in the new configuration",
-                "  service:new is new: it starts where its policy allows",
+                "  service:new is new: it starts on am1",
                 "  note: odd",
                 "Interrupted: service:web, service:old");
     }

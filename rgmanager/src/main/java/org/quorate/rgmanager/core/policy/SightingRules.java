@@ -243,7 +243,7 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
             return found + "; the end of the pause adopts it there, if no other node runs it";
         }
         String remedy = !seen.kind().isStray() ? "repair it there"
-                : cluster.isOnline(seen.node()) ? "stop, unmount or demote it there by hand"
+                : cluster.isOnline(seen.node()) ? seen.remover() + " it there by hand"
                 : "start rgmanager there, or make sure that it has stopped and run " + clear;
         return found + "; " + remedy + overruling(name, node);
     }

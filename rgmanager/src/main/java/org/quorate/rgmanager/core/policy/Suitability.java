@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.wording.Phrase;
 
 /**
  * How a node suits a service now.
@@ -59,6 +60,7 @@ public record Suitability(int node, String name, Presence presence, Score score,
     }
 
     private String verdict() {
-        return (room || score == Score.ILLEGAL ? score.name().toLowerCase(Locale.ROOT) : "taken") + " (" + why + ")";
+        return (score == Score.ILLEGAL ? Phrase.ILLEGAL.mark() : room ? score.name().toLowerCase(Locale.ROOT) : "taken")
+                + " (" + why + ")";
     }
 }

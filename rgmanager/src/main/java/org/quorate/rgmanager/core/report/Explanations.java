@@ -63,7 +63,8 @@ public final class Explanations {
     }
 
     public String waitsFor() {
-        return context.calls().awaitedBy(service).or(this::waitsForDependents).orElseGet(this::target);
+        return context.calls().awaitedBy(service).map(call -> "an agent: " + call).or(this::waitsForDependents)
+                .orElseGet(this::target);
     }
 
     private Optional<String> waitsForDependents() {
@@ -98,12 +99,12 @@ public final class Explanations {
     }
 
     private Optional<String> blocker() {
-        return new StartBlocker(service, context).obstacle();
+        return new StartBlocker(service, context).awaited();
     }
 
     private Optional<String> lacking() {
         return context.configuration().root(service).flatMap(TreeNode::lacking).filter(_ -> record.is(STOPPED))
-                .map(why -> why + " on " + context.nameOf(context.self())
+                .map(why -> "an administrator: " + why + " on " + context.nameOf(context.self())
                         + "; install it and restart rgmanager there, or enable the service on a node that has it");
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.rgmanager.core.request;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -206,10 +208,18 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         return first.equals(second) ? first : first + "; " + second;
     }
 
-    /** Who was looked at for a place in vain. */
+    /** Why no member takes the service. Members that refuse for the same reason are named together. */
     String nowhere(List<String> refusals) {
-        return refusals.isEmpty() ? "no other member's rgmanager has joined"
-                : refusals.stream().collect(Collectors.joining("; "));
+        var names = cluster.configuration().nodes().keySet().stream().map(cluster::nameOf).toList();
+        var nodesByReason = new LinkedHashMap<String, List<String>>();
+        for (String refusal : refusals) {
+            var node = names.stream().filter(name -> refusal.startsWith(name + ": ")).findFirst();
+            String reason = refusal.substring(node.map(name -> name.length() + 2).orElse(0));
+            nodesByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).addAll(node.stream().toList());
+        }
+        return refusals.isEmpty() ? "no other member's rgmanager has joined" : nodesByReason.entrySet().stream()
+                .map(one -> (one.getValue().isEmpty() ? "" : String.join(", ", one.getValue()) + ": ") + one.getKey())
+                .collect(Collectors.joining("; "));
     }
 
     /** It is an instance, which has no commands of its own. */

@@ -32,22 +32,42 @@ public final class StartBlocker {
     }
 
     /** What any member can see that keeps the service, or a part of it, from starting. */
-    public Optional<String> obstacle() {
+    Optional<String> obstacle() {
+        return found().map(Obstacle::why);
+    }
+
+    /** The same, to be read behind "it waits for". */
+    public Optional<String> awaited() {
+        return found().map(one -> one.awaited() + one.why());
+    }
+
+    /** A sentence, and the words that name what is awaited if the sentence does not begin with that. */
+    private record Obstacle(String awaited, String why) {
+        static Obstacle ofFencing(String why) {
+            return new Obstacle("a fencing: ", why);
+        }
+
+        static Obstacle ofPart(String why) {
+            return new Obstacle("a resource: ", why);
+        }
+    }
+
+    private Optional<Obstacle> found() {
         var record = context.record(service);
         if (context.presence(record.owner()) == Presence.VICTIM) {
-            return Optional.of(new RefusalReasons(service, context).notFenced(record.owner()));
+            return Optional.of(Obstacle.ofFencing(new RefusalReasons(service, context).notFenced(record.owner())));
         }
         var reserved = reservedPart();
         if (reserved.isPresent()) {
-            return reserved;
+            return reserved.map(Obstacle::ofPart);
         }
         if (record.is(STARTED)) {
-            return context.parts().awaited(service).flatMap(part -> whyNot(part, true))
+            return context.parts().awaited(service).flatMap(part -> whyNot(part, true)).map(Obstacle::ofPart)
                     .or(() -> new SightingRules(context, service).againstGrowth()
-                            .map(why -> "an administrator: " + why));
+                            .map(why -> new Obstacle("", "an administrator: " + why)));
         }
         return context.configuration().parts(service).stream().flatMap(part -> whyNot(part, false).stream()).findFirst()
-                .or(this::whyNotFenced);
+                .map(Obstacle::ofPart).or(() -> whyNotFenced().map(Obstacle::ofFencing));
     }
 
     /** Whether that can last until somebody does something. */

@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.core.domain.Score;
+import org.quorate.wording.Wording;
 
 class SuitabilityTest {
     @ParameterizedTest(name = "{0} nodes")
@@ -18,6 +19,7 @@ class SuitabilityTest {
                 ? new Suitability(node, "n2", Presence.GONE, Score.ILLEGAL, true, "is away")
                 : new Suitability(node, "n" + node, Presence.ONLINE, Score.BEST, true, "fits")).toList();
 
-        assertThat(Suitability.words(all)).isEqualTo(words);
+        assertThat(Wording.RHCS.text(Suitability.words(all))).isEqualTo(words);
+        assertThat(Wording.QUORATE.text(Suitability.words(all))).contains("n2 ruled out (is away)");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.cli.Display;
 import org.quorate.tools.cli.Table;
 import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.service.SettleWait;
@@ -97,7 +98,7 @@ public final class ChangeOptions {
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }
-        var run = new ChangeRun(dryRun, force, undoes, paths, progress());
+        var run = new ChangeRun(dryRun, force, undoes, paths, progress(), json || Display.alsoShowsErrors());
         var end = run.run(recorded(change, paths), noWait ? Optional.empty()
                 : Optional.of(touched -> new ChangeWatch(paths, wait, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() == 0) {

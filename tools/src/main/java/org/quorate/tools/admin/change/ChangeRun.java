@@ -14,8 +14,10 @@ import org.quorate.tools.cli.Table;
 /**
  * One change on its course: its effect is printed, it is refused or carried out, and the services that it touches
  * settle or fail.
+ *
+ * @param together whether the reader of {@code progress} also gets the refusal, whose reasons are then not repeated
  */
-record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, PrintWriter progress) {
+record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, PrintWriter progress, boolean together) {
     /** How a run has ended. Any failure but that of a service is an {@link IOException} instead. */
     enum Result {
         DONE(0),
@@ -68,14 +70,17 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
     End run(PlannedChange change, Optional<Function<Touched, Watch>> watching)
             throws IOException, InterruptedException {
         var effect = change.effect();
-        (change.changes() ? effect.lines() : effect.notes()).forEach(line -> progress.println(Table.printable(line)));
+        var preview = change.changes() ? effect.lines() : effect.notes();
         if (!force && !effect.objections().isEmpty()) {
+            print(together ? effect.linesBeside(List.of()) : preview);
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
                     + (effect.objections().getLast().endsWith("?") ? "" : ".") + " Add --force to go ahead");
         }
         if (effect.fails() && (dryRun || !force)) {
-            throw new IOException("nothing was changed, because it would fail. " + String.join(" ", effect.notes()));
+            print(together ? effect.linesBeside(effect.failures()) : preview);
+            throw new IOException("nothing was changed: " + effect.failure());
         }
+        print(preview);
         if (dryRun) {
             return new End(change.changes() ? Result.PREDICTED : Result.UNCHANGED, "Nothing was changed.");
         }
@@ -87,6 +92,10 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         }
         return undoes ? undo(change, end, watching)
                 : new End(end.result(), end.message() + "; to undo the change, run: " + change.undo().get().command());
+    }
+
+    private void print(List<String> lines) {
+        lines.forEach(line -> progress.println(Table.printable(line)));
     }
 
     private End carryOut(PlannedChange change, Optional<Watch> watch) throws IOException, InterruptedException {
@@ -139,7 +148,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         End end;
         try {
             var back = undo.planner().plan(paths);
-            end = new ChangeRun(false, true, false, paths, progress)
+            end = new ChangeRun(false, true, false, paths, progress, together)
                     .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action())
                             .aimingAt(back.goal()), watching);
         } catch (IOException failed) {

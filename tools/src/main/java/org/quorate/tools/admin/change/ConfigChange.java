@@ -12,6 +12,7 @@ import java.util.Set;
 import org.quorate.agents.FileFindings;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
@@ -111,6 +112,11 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         var notes = new ArrayList<>(List.of("cluster.conf gets version " + (active.config().version() + 1)
                 + (settings.isEmpty() ? ", with the same settings." : ":")));
         settings.forEach(line -> notes.add("  " + line));
+        boolean pair = ClusterConfig.despiteErrors(draft.names().root()).cman().twoNode();
+        if (pair != active.config().cman().twoNode()) {
+            notes.add(pair ? "Two-node mode begins: either node can go on alone, once the other has left or is fenced."
+                    : "Two-node mode ends: quorum needs more than half of the votes.");
+        }
         var risks = new ArrayList<>(new LikelySlips(fenceAgents::metadataIfInstalled)
                 .added(active.config().root(), draft.names().root()));
         var known = FileFindings.of(ClusterFile.parse(before), paths, fenceAgents).problems();

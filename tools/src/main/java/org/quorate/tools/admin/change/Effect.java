@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.change;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +25,14 @@ import org.quorate.whatif.SwitchoverLoss;
  * @param notes    lines about cluster.conf, the nodes and quorum
  * @param services those that it touches
  * @param risks    the reasons, other than a stranded service, for which it needs {@code --force}
- * @param fails    whether rgmanager would not carry it out; a note says why
+ * @param failures those of the notes that say why rgmanager would not carry it out; none if it would
  * @param others   what it concerns beside those services, such as one that should move and cannot
  */
-public record Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails, Touched others) {
+public record Effect(List<String> notes, List<Service> services, List<String> risks, List<String> failures,
+        Touched others) {
     /** No effect. */
     public static final Effect NONE = new Effect(List.of(), List.of(), List.of());
+    private static final String NOTE = "Note: ";
 
     /**
      * The effect on one service.
@@ -43,11 +46,13 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         notes = List.copyOf(notes);
         services = List.copyOf(services);
         risks = List.copyOf(risks);
+        failures = List.copyOf(failures);
     }
 
-    /** The effect of a change that concerns no other services. */
+    /** The effect of a change that concerns no other services. If it {@code fails}, the notes say why. */
     public Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
-        this(notes, services, risks, fails, Touched.NOTHING);
+        this(notes, services, risks, !fails ? List.of() : notes.isEmpty() ? List.of("it would fail") : notes,
+                Touched.NOTHING);
     }
 
     /** The effect of a change that would be carried out. */
@@ -61,7 +66,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
             return new Names(config.root()).services().isEmpty() ? NONE : unknown(preview.unknown());
         }
         var pauses = preview.pauses().stream().collect(Collectors.groupingBy(Supervision::service));
-        return new Effect(preview.notes().stream().map(note -> "Note: " + note).toList(), preview.services()
+        return new Effect(preview.notes().stream().map(note -> NOTE + note).toList(), preview.services()
                 .stream().map(change -> new Service(change.service().text(), change.interrupts(),
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
@@ -73,7 +78,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     /** A slot needs {@code --force}, unless cluster.conf accepts its loss. */
     static Effect ofLosses(List<SwitchoverLoss> losses, ClusterConfig config) {
         var accepted = AcceptedWarning.inForce(config.root(), System.currentTimeMillis());
-        return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> "Note: " + note)
+        return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> NOTE + note)
                 .toList(), List.of(), losses.stream().flatMap(loss -> loss.risks(accepted)).distinct().toList());
     }
 
@@ -88,14 +93,18 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         if (change.kind() == ServiceChange.Kind.UNTOUCHED) {
             return List.of();
         }
-        return change.owner() == 0 && change.kind() == ServiceChange.Kind.RESTARTED
-                ? List.of(change.service() + ": " + change.why())
-                : change.lines(id -> config.node(id).map(NodeConfig::name).orElse("node " + id));
+        IntFunction<String> names = id -> config.node(id).map(NodeConfig::name).orElse("node " + id);
+        if (change.kind() != ServiceChange.Kind.RESTARTED) {
+            return change.lines(names);
+        }
+        // That kind also stands for a move, and for the start of a stopped service.
+        return List.of(change.service() + (change.owner() == 0 ? "" : " on " + names.apply(change.owner())
+                + " is interrupted") + (change.why().isEmpty() ? "" : ": " + change.why()));
     }
 
     /** The effect of a loss of nodes. */
     public static Effect of(Prediction prediction) {
-        var effect = new Effect(prediction.notes().stream().map(note -> "Note: " + note).toList(),
+        var effect = new Effect(prediction.notes().stream().map(note -> NOTE + note).toList(),
                 prediction.services().stream().filter(one -> one.goesDown() || one.is(Fate.MOVES)
                                 || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.runsUnattended())
                         .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
@@ -128,7 +137,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
 
     /** This effect, with further services for the command to wait for. */
     public Effect touching(Touched more) {
-        return new Effect(notes, services, risks, fails, others.and(more));
+        return new Effect(notes, services, risks, failures, others.and(more));
     }
 
     /** All that the command has to wait for. */
@@ -140,14 +149,14 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     public Effect and(Effect other) {
         return new Effect(Stream.concat(notes.stream(), other.notes.stream()).toList(),
                 Stream.concat(services.stream(), other.services.stream()).toList(),
-                Stream.concat(risks.stream(), other.risks.stream()).toList(), fails || other.fails,
-                others.and(other.others));
+                Stream.concat(risks.stream(), other.risks.stream()).toList(),
+                Stream.concat(failures.stream(), other.failures.stream()).toList(), others.and(other.others));
     }
 
     /** This effect for a user who has asked that these services stop. */
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
-                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, fails, others);
+                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, failures, others);
     }
 
     /** All reasons for which the change needs {@code --force}. */
@@ -157,12 +166,30 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 .filter(_ -> !stranded.isEmpty()), risks.stream()).toList();
     }
 
+    /** Whether rgmanager would not carry it out. */
+    public boolean fails() {
+        return !failures.isEmpty();
+    }
+
+    /** Why it would fail, in one line. */
+    String failure() {
+        return failures.stream().map(note -> note.startsWith(NOTE) ? note.substring(NOTE.length()) : note)
+                .collect(Collectors.joining("; "));
+    }
+
+    /** The lines that come before a refusal, without the reasons that the refusal gives. */
+    List<String> linesBeside(List<String> reasons) {
+        return Stream.concat(notes.stream().filter(note -> !reasons.contains(note)),
+                services.stream().flatMap(one -> one.lines().stream())).toList();
+    }
+
     /** The lines for people. */
     public List<String> lines() {
         return Stream.of(notes.stream(), services.stream().flatMap(one -> one.lines().stream()),
                         risks.stream().map(risk -> "Warning: " + risk),
                         Stream.of("No running service is interrupted.")
-                                .filter(_ -> risks.isEmpty() && services.stream().noneMatch(Service::interrupted)))
+                                .filter(_ -> risks.isEmpty() && !fails()
+                                        && services.stream().noneMatch(Service::interrupted)))
                 .flatMap(some -> some).toList();
     }
 }

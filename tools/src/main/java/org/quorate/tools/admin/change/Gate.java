@@ -14,7 +14,7 @@ public record Gate(Paths paths, SettleWait settle) {
     public void pass(PlannedChange planned) throws IOException, InterruptedException {
         var change = SilentNodes.read(paths).objectTo(planned);
         require(change.effect());
-        var end = new ChangeRun(false, false, false, paths, new PrintWriter(Writer.nullWriter()))
+        var end = new ChangeRun(false, false, false, paths, new PrintWriter(Writer.nullWriter()), true)
                 .run(new PlannedChange(change.effect(), change.changes(), change.settles(), change.action()),
                         Optional.of(touched -> new ChangeWatch(paths, settle, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() != 0) {

@@ -3,7 +3,6 @@ package org.quorate.tools.admin.status;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongFunction;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
@@ -52,24 +51,27 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
 
     private List<Prose> causes() {
         if (!topic.failedStarts().isEmpty()) {
-            var nodes = topic.failedStarts().stream().map(HealthProblem::node).toList();
-            return byCause(topic.failedStarts(), nodes).entrySet().stream().limit(Topic.FEW)
-                    .map(one -> Prose.of("Cause on {0}: {1}", some(one.getValue()), one.getKey())).toList();
+            return causes(topic.failedStarts(), topic.failedStarts().stream().map(HealthProblem::node).toList());
         }
-        var causes = byCause(topic.alike(), topic.labels());
-        return causes.entrySet().stream().limit(Topic.FEW).map(one -> one.getValue().size() == topic.alike().size()
-                ? Prose.of("Cause: {0}", one.getKey())
-                : Prose.of("Cause for {0}: {1}", some(one.getValue()), one.getKey())).toList();
+        return causes(topic.alike(), topic.labels());
     }
 
-    /** The labels of the problems that have each cause. */
-    private static Map<String, List<String>> byCause(List<HealthProblem> problems, List<String> labels) {
-        var causes = new LinkedHashMap<String, List<String>>();
+    /** Causes that differ only in the name of their own node or service are quoted once. */
+    private List<Prose> causes(List<HealthProblem> problems, List<String> labels) {
+        var alike = new LinkedHashMap<String, List<Integer>>();
         for (int at = 0; at < problems.size(); at++) {
-            causes.computeIfAbsent(problems.get(at).cause(), _ -> new ArrayList<>()).add(labels.get(at));
+            alike.computeIfAbsent(problems.get(at).cause().replace(labels.get(at), ""), _ -> new ArrayList<>()).add(at);
         }
-        causes.remove("");
-        return causes;
+        alike.remove("");
+        return alike.values().stream().limit(Topic.FEW).map(places -> {
+            String cause = problems.get(places.getFirst()).cause();
+            var own = places.stream().map(labels::get).toList();
+            if (own.size() > 1 && cause.contains(own.getFirst())) {
+                return Prose.of("Cause: {0}; likewise for {1}", cause, some(own.subList(1, own.size())));
+            }
+            return own.size() == problems.size() && topic.failedStarts().isEmpty() ? Prose.of("Cause: {0}", cause)
+                    : Prose.of("Cause for {0}: {1}", some(own), cause);
+        }).toList();
     }
 
     /** The first few names, and the number of the rest. */

@@ -25,6 +25,7 @@ class ChangeRunTest {
 
     private final StringWriter out = new StringWriter();
     private boolean undoes;
+    private boolean together = true;
     /** How many of the next waits end with a failed service. */
     private int failures;
 
@@ -38,8 +39,8 @@ class ChangeRunTest {
         strands  | true    | false | REFUSED   | 4      | db stops;app stops
         strands  | true    | true  | PREDICTED | 0      | db stops;app stops
         strands  | false   | true  | DONE      | 0      | db stops;app stops;acts;waits
-        unknown  | false   | false | REFUSED   | 4      | Warning: the effect on the services is unknown, because \
-        rgmanager does not answer
+        unknown  | false   | true  | DONE      | 0      | Warning: the effect on the services is unknown, because \
+        rgmanager does not answer;acts;waits
         """)
     void aChangeIsPredictedAndThenMadeOrRefused(String effect, boolean dryRun, boolean force, ChangeRun.Result result,
             int status, String printed) throws IOException, InterruptedException {
@@ -72,13 +73,31 @@ class ChangeRunTest {
     }
 
     @Test
+    void aRefusalIsGivenOnce() throws IOException, InterruptedException {
+        var end = run(false, false, PlannedChange.of(EFFECTS.get("unknown").noting("version 4"), _ -> { }));
+
+        assertThat(end.message()).contains("rgmanager does not answer");
+        assertThat(out.toString()).isEqualTo("version 4\n");
+    }
+
+    @Test
+    void aReaderOfThePreviewAloneGetsTheReasonsToo() throws IOException, InterruptedException {
+        together = false;
+
+        run(false, false, PlannedChange.of(EFFECTS.get("unknown"), _ -> { }));
+
+        assertThat(out.toString()).startsWith("Warning: ").contains("rgmanager does not answer");
+    }
+
+    @Test
     void anOrderThatWouldFailIsGivenOnlyByForce() throws IOException, InterruptedException {
-        var effect = Effect.NONE.and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
+        var effect = Effect.NONE.noting("version 4").and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
         var change = PlannedChange.of(effect.meaningToStop(_ -> true), progress -> progress.println("acts"));
 
-        assertThatIOException().isThrownBy(() -> run(true, false, change)).withMessageContaining("would fail");
+        assertThatIOException().isThrownBy(() -> run(true, false, change))
+                .withMessage("nothing was changed: it is frozen");
         assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessageContaining("it is frozen");
-        assertThat(out.toString()).contains("it is frozen").doesNotContain("acts");
+        assertThat(out.toString().lines()).containsExactly("version 4", "version 4");
         assertThat(run(false, true, change).result()).isEqualTo(ChangeRun.Result.DONE);
     }
 
@@ -163,7 +182,7 @@ class ChangeRunTest {
     private ChangeRun.End run(boolean dryRun, boolean force, PlannedChange change)
             throws IOException, InterruptedException {
         var progress = new PrintWriter(out, true);
-        var run = new ChangeRun(dryRun, force, undoes, Paths.ofSystem(), progress);
+        var run = new ChangeRun(dryRun, force, undoes, Paths.ofSystem(), progress, together);
         return run.run(change, Optional.of(_ -> new ChangeRun.Watch() {
             @Override
             public ChangeRun.End await() {

@@ -96,11 +96,12 @@ class StatusScreenTest {
         scene.service("web", "stopped", "").waiting("web", ServiceFacts.Reason.RETRY)
                 .cause("service:web", "not started: no such database");
         List.of("n1", "n2", "n3").forEach(node ->
-                scene.finding(ProblemKind.START_FAILED.ofService("service:web", node).because("no such database")));
+                scene.finding(ProblemKind.START_FAILED.ofService("service:web", node)
+                        .because("it did not start on " + node + " (no such database)")));
 
         assertThat(scene.text()).startsWith("CRITICAL: web is down\n").containsOnlyOnce("is down").endsWith("""
                 What to do about web:
-                    Cause on n1, n2, n3: no such database
+                    Cause: it did not start on n1 (no such database); likewise for n2, n3
                     Its start has failed on every node that may run it. Remove the cause; the
                     cluster tries again by itself.
                 """);
