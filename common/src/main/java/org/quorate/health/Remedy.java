@@ -56,7 +56,7 @@ public enum Remedy {
     AWAIT_ANSWER("{0} does not answer",
             "It may have failed; the cluster decides that by itself, within the token timeout. If this lasts,"
                     + " check its ccsd and its network; on a busy machine, run `quorate check -t 10`.", ""),
-    SWITCH_ON("{0} was lost, and is not back yet",
+    SWITCH_ON("{0} is not back after its fencing",
             "Unless it is rebooting, make sure that it can reach every running node, and switch it on; if it is up,"
                     + " run `quorate start {0}`. If it is suspended, boot it afresh; never resume it.", ""),
     SET_UP("This machine has no cluster",

@@ -2,25 +2,42 @@ package org.quorate.tools.admin.status;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Display;
+import org.quorate.wording.Wording;
 
 /**
  * The values that {@code quorate status} shows, to a person or as JSON. It needs no picocli, whose start would take
  * longer than all else.
  *
+ * @param fault empty if there was none of late, or the record has not answered in time
  * @param all whether services and problems are listed one by one even if there are many
  * @param resources empty unless they are asked for
  */
-record Snapshot(HealthReport report, boolean all, Optional<ResourceRows> resources) {
+record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, Optional<ResourceRows> resources) {
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
+    private static final Duration RECORD_LIMIT = Duration.ofSeconds(1);
 
     /** The state now. */
     static Snapshot read(Paths paths, boolean all, boolean full) {
-        return new Snapshot(HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()), all || full,
-                full ? Optional.of(ResourceRows.read(paths)) : Optional.empty());
+        var query = LatestFault.Query.begin(() ->
+                new HistoryReader(paths, Wording.QUORATE.program()).latestFault(RECORD_LIMIT));
+        var report = HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis());
+        var resources = full ? Optional.of(ResourceRows.read(paths)) : Optional.<ResourceRows>empty();
+        return new Snapshot(report, Optional.empty(), all || full, resources)
+                .orWith(report.status().member() ? query.result() : Optional.empty());
+    }
+
+    /** This snapshot with that incident, unless it has one. */
+    Snapshot orWith(Optional<LatestFault> other) {
+        if (fault.isPresent() || other.isEmpty()) {
+            return this;
+        }
+        return new Snapshot(new HealthReport(report.status(), report.health().afterFencing(other.get().away()),
+                report.nowMs()), other, all, resources);
     }
 
     /** 0 on a member, whatever the verdict, and otherwise 1. */
@@ -34,6 +51,6 @@ record Snapshot(HealthReport report, boolean all, Optional<ResourceRows> resourc
     }
 
     String json() {
-        return new StatusJson(report, resources).text();
+        return new StatusJson(report, fault, resources).text();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.status;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Display;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate status}. */
-@Command(name = "status", description = "Show the nodes, the services, and what needs attention.")
+@Command(name = "status", description = "Show the nodes, the services, the latest incident and all problems.")
 public final class StatusCommand implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final String CLEAR = "\033[H\033[2J";
@@ -37,8 +38,11 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var out = spec.commandLine().getOut();
         String shown = "";
+        var fault = Optional.<LatestFault>empty();
         while (true) {
-            var snapshot = Snapshot.read(Paths.ofSystem(), all, full);
+            // An incident does not vanish from the screen because the record was slow once.
+            var snapshot = Snapshot.read(Paths.ofSystem(), all, full).orWith(fault);
+            fault = snapshot.fault();
             String text = json ? snapshot.json() : snapshot.text();
             if (!text.equals(shown)) {
                 out.print(watch && !json && Display.isTerminal() ? CLEAR + text

@@ -8,7 +8,7 @@ import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.JsonText;
 
 /** The document that {@code quorate status --json} prints. It only ever gains fields. */
-record StatusJson(HealthReport report, Optional<ResourceRows> resources) {
+record StatusJson(HealthReport report, Optional<LatestFault> fault, Optional<ResourceRows> resources) {
     String text() {
         var status = report.status();
         var quorum = status.quorum();
@@ -38,6 +38,7 @@ record StatusJson(HealthReport report, Optional<ResourceRows> resources) {
                 "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
                         "node", one.node(), "state", one.state(), "role", one.role(),
                         "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));
+        fault.ifPresent(latest -> document.put("latestIncident", latest.json()));
         resources.ifPresent(known -> document.put("resources", known.json(status)));
         return JsonText.of(document);
     }

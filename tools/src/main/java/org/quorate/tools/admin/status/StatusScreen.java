@@ -19,8 +19,8 @@ import org.quorate.tools.cli.Table;
 import org.quorate.wording.Prose;
 
 /**
- * The screen of {@code quorate status}: a headline, the tables, and each problem once with its remedy. The headline is
- * the title of the worst problem, whose remedy therefore stands below without that title.
+ * The screen of {@code quorate status}: a headline, the tables, the latest incident, and each problem once with its
+ * remedy. The headline is the title of the worst problem, whose remedy therefore stands below without that title.
  */
 final class StatusScreen {
     private static final List<String> GOOD = List.of("member", "started", "primary", "replica", "promoted");
@@ -52,7 +52,7 @@ final class StatusScreen {
 
     /** A machine that is no member has no verdict on the cluster, and no tables. */
     private List<String> ofOutsider(TopicText why) {
-        return entry(display.wrapped(0, 0, why.title() + "."), why);
+        return entry(display.wrapped(0, 0, why.title() + "."), why.details());
     }
 
     private List<List<String>> ofMember(List<TopicText> topics) {
@@ -66,11 +66,14 @@ final class StatusScreen {
         snapshot.resources().filter(_ -> !status.services().isEmpty()).ifPresent(known -> blocks.add(
                 known.all().isEmpty() ? paragraph("No resources are known on this node.")
                         : table(ResourceRows.HEAD, known.rows(status))));
+        snapshot.fault().ifPresent(fault -> blocks.add(entry(
+                heading("Latest incident, at {0}:", time.apply(fault.atMillis())),
+                new IncidentText(fault, status).paragraphs())));
         for (int at = 0; at < topics.size(); at++) {
             var text = topics.get(at);
             var first = text.topic().first();
             blocks.add(entry(alarm && at == 0 ? whatToDo(first.subject())
-                    : HealthReport.heading(first, text.title(), display), text));
+                    : HealthReport.heading(first, text.title(), display), text.details()));
         }
         blocks.add(idleAcceptances());
         return blocks;
@@ -137,13 +140,16 @@ final class StatusScreen {
     }
 
     private List<String> whatToDo(String subject) {
-        return paragraph(subject.isEmpty() ? "What to do:" : "What to do about {0}:", ProblemKind.typed(subject))
-                .stream().map(line -> display.painted(line, Paint.BOLD)).toList();
+        return heading(subject.isEmpty() ? "What to do:" : "What to do about {0}:", ProblemKind.typed(subject));
     }
 
-    private List<String> entry(List<String> heading, TopicText text) {
+    private List<String> heading(String pattern, String name) {
+        return paragraph(pattern, name).stream().map(line -> display.painted(line, Paint.BOLD)).toList();
+    }
+
+    private List<String> entry(List<String> heading, List<Prose> paragraphs) {
         return Stream.concat(heading.stream(),
-                text.details().stream().flatMap(one -> display.wrapped(INDENT, INDENT, one).stream())).toList();
+                paragraphs.stream().flatMap(one -> display.wrapped(INDENT, INDENT, one).stream())).toList();
     }
 
     /** The acceptances whose warnings have ended, or are found only by a prediction. */

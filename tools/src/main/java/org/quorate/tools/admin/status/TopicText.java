@@ -21,7 +21,7 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
         var remarks = new ArrayList<String>();
         if (first.sinceMs() > 0) {
             boolean moment = first.is(ProblemKind.SERVICE_RECOVERED, ProblemKind.SERVICE_GIVEN_UP,
-                    ProblemKind.START_FAILED, ProblemKind.NODE_ABSENT);
+                    ProblemKind.START_FAILED);
             remarks.add((moment ? "at " : "since ") + time.apply(first.sinceMs()));
         }
         if (!first.seenBy().isEmpty() && !first.seenBy().equals(self) && !first.names().contains(first.seenBy())) {

@@ -91,7 +91,8 @@ class ChangeRunTest {
 
     @Test
     void anOrderThatWouldFailIsGivenOnlyByForce() throws IOException, InterruptedException {
-        var effect = Effect.NONE.noting("version 4").and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
+        var effect = Effect.NONE.noting("version 4")
+                .and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
         var change = PlannedChange.of(effect.meaningToStop(_ -> true), progress -> progress.println("acts"));
 
         assertThatIOException().isThrownBy(() -> run(true, false, change))

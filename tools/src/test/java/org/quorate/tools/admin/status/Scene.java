@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.TreeMap;
 import org.quorate.config.AcceptedWarning;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.incident.History;
+import org.quorate.event.incident.HistoryEvent;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.Health;
@@ -28,6 +31,7 @@ final class Scene {
     private final List<HealthProblem> findings = new ArrayList<>();
     private final List<ServiceFacts.Wait> waits = new ArrayList<>();
     private final List<AcceptedWarning> accepted = new ArrayList<>();
+    private final List<HistoryEvent> events = new ArrayList<>();
     private final Map<String, String> causes = new TreeMap<>();
     private Optional<ClusterStatus.Quorum> quorum = Optional.empty();
     private Optional<ResourceRows> resources = Optional.empty();
@@ -87,6 +91,12 @@ final class Scene {
         return this;
     }
 
+    /** An event that n1 has recorded so many seconds after 13:36. */
+    Scene at(double seconds, ClusterEvent event) {
+        events.add(new HistoryEvent(NOW_MS - 240_000 + Math.round(seconds * 1000), List.of("n1"), event));
+        return this;
+    }
+
     void resources(Optional<ResourceRows> rows) {
         resources = rows;
     }
@@ -102,7 +112,8 @@ final class Scene {
         var status = new ClusterStatus("shop", "n1", 7, counted, List.copyOf(nodes.values()), counted.quorate(), false,
                 services, instances,
                 new Evidence(List.of(), causes, findings, waits, accepted, 0, List.of(), List.of()));
-        return new Snapshot(new HealthReport(status, Health.of(Survey.local(status)), NOW_MS), all, resources);
+        return new Snapshot(new HealthReport(status, Health.of(Survey.local(status)), NOW_MS), Optional.empty(), all,
+                resources).orWith(History.of(events, List.of()).latestFault().map(LatestFault::of));
     }
 
     /** On a terminal of 80 columns. */
