@@ -1,6 +1,7 @@
 package org.quorate.health;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.wording.Prose;
@@ -91,6 +92,15 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     /** Equal for the same problem at another time or from another node. */
     List<Object> identity() {
         return List.of(kind, subject, names);
+    }
+
+    /** For each of these problems, which have one kind and equally many names, the names that not all of them share. */
+    public static List<List<String>> ownNames(List<HealthProblem> alike) {
+        var first = alike.getFirst().names;
+        var places = IntStream.range(0, first.size())
+                .filter(at -> alike.stream().anyMatch(other -> !other.names.get(at).equals(first.get(at)))).boxed()
+                .toList();
+        return alike.stream().map(problem -> places.stream().map(problem.names::get).toList()).toList();
     }
 
     /** Whether it is of one of these kinds. */

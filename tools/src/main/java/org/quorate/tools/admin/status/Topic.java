@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
@@ -37,7 +35,7 @@ record Topic(List<HealthProblem> alike, List<HealthProblem> failedStarts, Option
                 .forEach(one -> groups.computeIfAbsent(List.of(one.kind(), one.advice(), one.names().size(),
                         one.acceptedUntilMs(), one.acceptedReason()), _ -> new ArrayList<>()).add(one));
         return groups.values().stream()
-                .flatMap(group -> all || group.size() <= FEW && varying(group).size() > 1
+                .flatMap(group -> all || group.size() <= FEW && HealthProblem.ownNames(group).getFirst().size() > 1
                         ? group.stream().map(List::of) : Stream.of(group))
                 .map(group -> new Topic(group, failedStarts(group.getFirst(), index),
                         lastVote.filter(_ -> away.equals(Optional.of(group.getFirst()))))).toList();
@@ -76,22 +74,12 @@ record Topic(List<HealthProblem> alike, List<HealthProblem> failedStarts, Option
                 .toList();
     }
 
-    /** The places of the names in which these problems differ. */
-    private static List<Integer> varying(List<HealthProblem> group) {
-        var names = group.getFirst().names();
-        return IntStream.range(0, names.size())
-                .filter(at -> group.stream().anyMatch(one -> !one.names().get(at).equals(names.get(at)))).boxed()
-                .toList();
-    }
-
     HealthProblem first() {
         return alike.getFirst();
     }
 
     /** The names that tell each problem from the others, in the order of the problems. */
     List<String> labels() {
-        var places = varying(alike);
-        return alike.stream().map(one -> places.stream().map(one.names()::get).collect(Collectors.joining("/")))
-                .toList();
+        return HealthProblem.ownNames(alike).stream().map(names -> String.join("/", names)).toList();
     }
 }
