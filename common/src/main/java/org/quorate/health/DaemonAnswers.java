@@ -98,9 +98,8 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
                         config.stream().flatMap(file -> proofs.notices(file, known, instances)),
-                        facts.walk().stream().map(walk -> ProblemKind.WALK_UNFINISHED.ofCluster(walk.command())
-                                .because(walk.progress())),
                         new MarginProblems(ofMembers(), config, ZoneId::systemDefault).all(),
+                        facts.walk().stream().flatMap(walk -> new WalkProblems(walk).all(all)),
                         config.stream().flatMap(file -> new SinglePoints(file).all()))
                 .flatMap(some -> some)
                 .map(problem -> config.map(file -> Remedy.forConfig(problem, file)).orElse(problem))

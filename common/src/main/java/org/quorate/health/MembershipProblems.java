@@ -88,7 +88,10 @@ record MembershipProblems(Survey survey) {
         String name = node.name();
         var problems = new ArrayList<HealthProblem>();
         if (node.maintenance()) {
-            problems.add(ProblemKind.MAINTENANCE.ofNode(name).seenBy(view.node()));
+            // The drain of a walk has a remedy of its own.
+            problems.add(view.evidence().findings().stream()
+                    .filter(one -> one.is(ProblemKind.MAINTENANCE) && one.subject().equals(name)).findFirst()
+                    .orElse(ProblemKind.MAINTENANCE.ofNode(name).seenBy(view.node())));
         } else if (!node.rgmanager() && view.servicesKnown()) {
             problems.add(ProblemKind.NO_RGMANAGER.ofNode(name).seenBy(view.node()));
         }

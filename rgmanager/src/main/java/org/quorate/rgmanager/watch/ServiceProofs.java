@@ -35,6 +35,10 @@ public final class ServiceProofs implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProofs.class);
     /** After a power cut, the time of a service that ran is at most this much too early. */
     private static final Duration REFRESH = Duration.ofHours(1);
+    /** A service that fails this soon after its start has not shown that it can run here. */
+    private static final Duration EARLY = Duration.ofMinutes(1);
+    /** After such a failure, the check that follows a start proves nothing. */
+    private static final Duration PROBATION = Duration.ofSeconds(10);
 
     private final ProofFiles files;
     private final String node;
@@ -51,6 +55,10 @@ public final class ServiceProofs implements Closeable {
     private final Set<String> unchecked = new HashSet<>();
     /** The units of which such a resource has failed, until their next start. */
     private final Set<ServiceName> failedAtOnce = new HashSet<>();
+    /** The time of each unit's last start of a resource. */
+    private final Map<ServiceName, Long> startedMs = new HashMap<>();
+    /** The units that have failed early, until they have outlived their probation. */
+    private final Set<ServiceName> failedEarly = new HashSet<>();
     private long writtenMs;
     /** The last edition that the queue's thread has parsed. */
     private Map<Integer, Optional<Provable>> parsed = Map.of();
@@ -79,15 +87,22 @@ public final class ServiceProofs implements Closeable {
         if (call.operation().equals("start")) {
             unchecked.add(call.node());
             failedAtOnce.remove(unit);
+            startedMs.put(unit, System.currentTimeMillis());
         } else if (ActionRule.hasDepths(call.operation()) && started.containsKey(unit)) {
             boolean passes = exitCode == 0 || exitCode == AgentExit.PROMOTED;
             var check = new Check(unit, started.get(unit), exitCode == AgentExit.PROMOTED);
             long now = System.currentTimeMillis();
-            if (unchecked.remove(call.node()) && !passes) {
-                failedAtOnce.add(unit);
+            long ranMs = now - startedMs.getOrDefault(unit, 0L);
+            boolean first = unchecked.remove(call.node());
+            if (passes && ranMs >= PROBATION.toMillis()) {
+                failedEarly.remove(unit);
+            }
+            if (!passes && (first || ranMs < EARLY.toMillis())) {
+                (first ? failedAtOnce : failedEarly).add(unit);
+                known.remove(check);
                 passed.put(check, 0L);
                 queue.write(this, this::write);
-            } else if (passes && !failedAtOnce.contains(unit)) {
+            } else if (passes && !failedAtOnce.contains(unit) && !failedEarly.contains(unit)) {
                 passed.put(check, now);
                 if (known.add(check) || Math.abs(now - writtenMs) > REFRESH.toMillis()) {
                     writtenMs = now;

@@ -115,6 +115,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
     void aFailingPatchTouchesNoFurtherNodeAndKeepsASecondWalkOut() {
         assertThat(quorate(1, 1, "node patch --force -- quorate drill --force")).contains("a drill or patch is running",
                 "run the command on node2, has failed").containsPattern("drain node3 +not taken");
+        sh(node(1), "quorate node resume node2");
     }
 
     @Test
@@ -122,7 +123,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
         var boots = cluster.boots();
         node(1).run(Cluster.PATIENCE, "sh", "-c", KILL_AT.replace("is.at", "has.passed")
                 .formatted("drill --fence --node node2 --force", 1)).text();
-        sh(node(1), "quorate node resume node2");
+        sh(node(1), "quorate node resume node2 --force");
 
         assertThat(quorate(1, 1, "drill --fence --node node2 --force")).contains("somebody has resumed node2");
         assertThat(cluster.boots()).isEqualTo(boots);

@@ -38,7 +38,7 @@ class PostgresRecipeTest {
                 System.out.println("switchover: " + pause.toMillis() + " ms without commits");
                 assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(2);
                 nodes.awaitCheck(1, "OK:");
-                assertThat(nodes.sh(1, "quorate drill --node node3 --force; quorate check -v -t 20"))
+                assertThat(nodes.sh(1, "quorate drill --node node3 --force --hold 3; quorate check -v -t 20"))
                         .contains("All steps have passed", "proven: db ran on node3");
                 commits.assertNoneLost();
 

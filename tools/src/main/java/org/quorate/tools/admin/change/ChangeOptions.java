@@ -88,6 +88,11 @@ public final class ChangeOptions {
 
     /** Plans a change and takes it through its course. Returns the exit status. */
     public int run(Planner planner) throws IOException, InterruptedException {
+        return runPart(paths -> new OpenWalk(paths).objectTo(planner.plan(paths), spec.qualifiedName()));
+    }
+
+    /** The same for one part of a change that has been accepted as a whole. */
+    public int runPart(Planner planner) throws IOException, InterruptedException {
         var wait = settleWait();
         var paths = Paths.ofSystem();
         if (undoes && noWait) {

@@ -21,6 +21,7 @@ import org.quorate.whatif.Plan;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.AttributeClient;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
@@ -139,26 +140,16 @@ public record Orders(Paths paths, ClusterConfig config) {
 
     /** The attribute of a node, or without one, of the cluster; empty if it is not set. */
     public String value(String node, String name) throws IOException {
-        return exchange(new InternalRequest.ValueQuery(node, name));
+        return attributes().read(node, name);
     }
 
     /** Sets such an attribute, or deletes it if the value is empty. */
     public void setValue(String node, String name, String value) throws IOException {
-        exchange(new InternalRequest.SetValue(node, name, value));
+        attributes().write(node, name, value);
     }
 
-    private String exchange(InternalRequest request) throws IOException {
-        Optional<InternalReply> reply;
-        try {
-            reply = new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)
-                    .ask(request, Duration.ofMinutes(2));
-        } catch (RefusedException refused) {
-            throw new IOException(refused.getMessage(), refused);
-        } catch (IOException missing) {
-            throw silent(missing);
-        }
-        return ((InternalReply.Value) reply.orElseThrow(() ->
-                new IOException("rgmanager on this node is of an older release; finish the upgrade first"))).text();
+    private AttributeClient attributes() {
+        return new AttributeClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM);
     }
 
     ServiceFacts facts() throws IOException {

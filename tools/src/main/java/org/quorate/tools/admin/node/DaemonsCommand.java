@@ -221,8 +221,8 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         if (all && !named.isEmpty()) {
             throw new WrongInput("give either --all or nodes");
         }
-        return options.run(paths -> ownPhase.isPresent() ? ownPart(paths, ownPhase.get())
-                : plan(paths, targets(paths), options));
+        return ownPhase.isPresent() ? options.runPart(paths -> ownPart(paths, ownPhase.get()))
+                : options.run(paths -> plan(paths, targets(paths), options));
     }
 
     /** The console shows only the message of a failure, so the message includes what the steps have printed. */

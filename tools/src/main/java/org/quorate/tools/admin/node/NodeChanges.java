@@ -1,6 +1,8 @@
 package org.quorate.tools.admin.node;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.quorate.tools.FenceNode;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.remote.NodeDaemons;
@@ -45,9 +48,25 @@ public final class NodeChanges {
     public PlannedChange drain(String node, boolean drained) throws IOException {
         var draft = drafts.drained(node, drained);
         var change = new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
-        return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))))
-                .undoneBy(paths -> new NodeChanges(paths, steps).drain(node, !drained),
-                        "node", drained ? "resume" : "drain", node);
+        return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))));
+    }
+
+    /** The same for an administrator, whose drain no open walk lifts. */
+    PlannedChange drainByHand(String node, boolean drained) throws IOException {
+        var change = drain(node, drained);
+        return new PlannedChange(change.effect(), change.changes(), change.settles(), progress -> {
+            change.action().run(progress);
+            new OpenWalk(active.paths()).adopt(node, drained);
+        }).undoneBy(paths -> new NodeChanges(paths, steps).drainByHand(node, !drained),
+                "node", drained ? "resume" : "drain", node);
+    }
+
+    /** Resumes a node without a prediction or a wait, for a service that is down. */
+    public void resumeAtOnce(String node) throws IOException {
+        var change = new ConfigChange(active, drafts.drained(node, false), "quorate node resume");
+        if (!change.isActive()) {
+            change.apply(false, new PrintWriter(Writer.nullWriter()));
+        }
     }
 
     /** A node that cluster.conf has already gets the remaining steps. */

@@ -45,13 +45,13 @@ public final class NodeCommand {
     @Command(name = "drain", description = "Move a node's services away, and keep it empty, also over a reboot.")
     int drain(@Mixin ChangeOptions options, @Parameters(paramLabel = NODE) String node)
             throws IOException, InterruptedException {
-        return options.run(paths -> new NodeChanges(paths, options.steps()).drain(node, true));
+        return options.run(paths -> new NodeChanges(paths, options.steps()).drainByHand(node, true));
     }
 
     @Command(name = "resume", description = "Let a drained node run services again.")
     int resume(@Mixin ChangeOptions options, @Parameters(paramLabel = NODE) String node)
             throws IOException, InterruptedException {
-        return options.run(paths -> new NodeChanges(paths, options.steps()).drain(node, false));
+        return options.run(paths -> new NodeChanges(paths, options.steps()).drainByHand(node, false));
     }
 
     @Command(name = "fence", description = "Cut a node off by its fence methods.")

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.walk.WalkMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ public final class DrillCommand implements Callable<Integer> {
         if ((fence || crash) && !services.isEmpty()) {
             throw new WrongInput("a drill of the fencing takes no service; choose nodes with --node");
         }
-        return options.run(crash ? WalkRequest.Mode.CRASH : fence ? WalkRequest.Mode.FENCE : WalkRequest.Mode.SERVICES,
+        return options.run(crash ? WalkMode.CRASH : fence ? WalkMode.FENCE : WalkMode.SERVICES,
                 services, List.of());
     }
 }

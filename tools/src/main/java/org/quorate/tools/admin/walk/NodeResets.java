@@ -23,6 +23,8 @@ import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.fence.FenceAction;
 import org.quorate.tools.fence.FenceClaim;
 import org.quorate.tools.fence.LocalAgents;
+import org.quorate.walk.Outage;
+import org.quorate.walk.WalkStep;
 import org.quorate.whatif.Fate;
 import org.quorate.whatif.Prediction;
 import org.quorate.wire.RefusedException;
@@ -32,73 +34,112 @@ import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.internal.Proof;
 
 /** One step that fences or reboots a node. Only a new boot of that very node, and of no other, lets it pass. */
-record NodeResets(ActiveConfig active, Journal journal, int index, Patience patience, Wellness wellness,
-        OutageWatch watch) {
+record NodeResets(StepContext context) {
     /** A node that is still a member this long after two token timeouts was not hit. */
     private static final Duration SILENCING = Duration.ofSeconds(20);
     private static final Duration PROBES = Duration.ofSeconds(20);
 
     private WalkStep step() {
-        return journal.steps().get(index);
+        return context.step();
     }
 
     private String node() {
         return step().node();
     }
 
+    private ActiveConfig active() {
+        return context.active();
+    }
+
     /** Waits until the cluster is well, and fails unless it would survive the loss of the node. */
     Prediction requireDispensable() throws IOException, InterruptedException {
-        patience.require(() -> step().kind() == WalkStep.Kind.CRASH ? wellness.obstacle()
-                : wellness.obstacleWithout(node()));
+        context.patience().require(() -> step().kind() == WalkStep.Kind.CRASH ? context.wellness().obstacle()
+                : context.wellness().obstacleWithout(node()));
         if (step().kind() != WalkStep.Kind.CRASH
-                && active.status().nodes().stream().noneMatch(one -> one.name().equals(node()) && one.maintenance())) {
+                && active().status().nodes().stream()
+                        .noneMatch(one -> one.name().equals(node()) && one.maintenance())) {
             throw new IOException("somebody has resumed " + node() + ", so it may run services");
         }
-        var prediction = active.predictFailure(node());
+        var prediction = active().predictFailure(node());
         Gate.require(Effect.of(prediction));
         return prediction;
     }
 
-    /** Returns what is worth saying about a success. */
-    String take() throws IOException, InterruptedException, Walk.Elsewhere {
+    Walk.Taken take() throws IOException, InterruptedException, Walk.Elsewhere {
+        if (step().kind() == WalkStep.Kind.REBOOT && !context.hasBegun() && isRebootedByCommand()) {
+            return Walk.Taken.skipped("the command has rebooted the node");
+        }
         var prediction = Optional.<Prediction>empty();
-        if (journal.beginning(index).isEmpty() || !hasHit()) {
+        if (!context.hasBegun() || !hasHit()) {
             prediction = Optional.of(reset());
         }
-        patience.require(() -> rebooted().contains(node()) ? Optional.empty() : Optional.of(node() + " has not rejoined"
-                + " with a new boot; is it switched on, and does the cluster software start at its boot?"));
-        watch.note(node() + " has rejoined", System.currentTimeMillis());
+        awaitReturn();
         requireNoOther(rebooted());
         if (step().fences()) {
             prove();
         }
-        return step().kind() == WalkStep.Kind.CRASH && prediction.isPresent() ? compare(prediction.get()) : "";
+        return Walk.Taken.passed(step().kind() == WalkStep.Kind.CRASH && prediction.isPresent()
+                ? compare(prediction.get()) : "");
     }
 
-    /** After an interruption, a reset may be on its way. A wrong plug must not be pulled twice. */
-    private boolean hasHit() throws IOException, InterruptedException {
-        var before = active.status();
-        if (before.has(node()) && rebooted().isEmpty()) {
-            requireNoOther(awaitDepartures(before));
-        }
-        requireNoOther(rebooted());
-        return !active.status().has(node()) || rebooted().contains(node());
+    private boolean isRebootedByCommand() throws IOException {
+        int run = context.journal().steps().indexOf(new WalkStep(WalkStep.Kind.RUN, node()));
+        return run >= 0 && context.journal().beginning(run).isPresent()
+                && rebootedSince(context.journal().beginning(run).orElseThrow().mark()).contains(node());
     }
 
-    private Prediction reset() throws IOException, InterruptedException, Walk.Elsewhere {
-        boolean own = node().equals(active.status().node());
-        if (own && step().fences()) {
-            journal.store("it waits at " + journal.inWords(index));
-            throw new Walk.Elsewhere(node() + " cannot watch its own fencing");
-        }
-        var prediction = requireDispensable();
-        var before = active.status();
+    /** Stores that the step begins, with the present boot of each member. */
+    void begin() throws IOException {
         var boots = boots();
         if (!boots.containsKey(node())) {
             throw new IOException(node() + " does not tell when it has booted; it may have an older release");
         }
-        journal.begin(index, boots.entrySet().stream().map(NodeResets::word).collect(Collectors.joining(" ")),
-                System.currentTimeMillis());
+        context.ledger().begin(context.index(),
+                boots.entrySet().stream().map(NodeResets::word).collect(Collectors.joining(" ")));
+    }
+
+    /** Whether the node has booted since the step began, and takes part again. */
+    boolean isBack() throws IOException {
+        return rebooted().contains(node()) && (step().fences() || context.status().nodes().stream()
+                .anyMatch(one -> one.name().equals(node()) && one.rgmanager()));
+    }
+
+    void awaitReturn() throws IOException, InterruptedException {
+        context.patience().require(() -> isBack() ? Optional.empty() : Optional.of(whyNotBack()));
+        context.note(node() + " has rejoined");
+    }
+
+    private String whyNotBack() throws IOException {
+        if (!context.status().has(node()) || step().fences()) {
+            return node() + " has not rejoined with a new boot; is it switched on, and does the cluster software start"
+                    + " at its boot?";
+        } else if (rebooted().contains(node())) {
+            return node() + " has booted, but its rgmanager does not run";
+        } else if (step().kind() == WalkStep.Kind.REBOOT) {
+            new NodeScripts(node()).requireUnrefusedReboot();
+        }
+        return node() + " has not gone down for its reboot";
+    }
+
+    /** After an interruption, a reset may be on its way. A wrong plug must not be pulled twice. */
+    private boolean hasHit() throws IOException, InterruptedException {
+        var before = active().status();
+        if (before.has(node()) && rebooted().isEmpty()) {
+            requireNoOther(awaitDepartures(before));
+        }
+        requireNoOther(rebooted());
+        return !active().status().has(node()) || rebooted().contains(node());
+    }
+
+    private Prediction reset() throws IOException, InterruptedException, Walk.Elsewhere {
+        boolean own = node().equals(active().status().node());
+        if (own && step().fences()) {
+            context.ledger().save("it waits at ", context.index(), "");
+            throw new Walk.Elsewhere(node() + " cannot watch its own fencing");
+        }
+        var prediction = requireDispensable();
+        var before = active().status();
+        begin();
         if (step().kind() == WalkStep.Kind.REBOOT) {
             new NodeScripts(node()).reboot();
             if (own) {
@@ -108,7 +149,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
             starveWatchdog(before);
         } else {
             // Nobody could store this afterwards.
-            journal.store("it is at " + journal.inWords(index) + ", run from " + before.node() + "; if "
+            context.ledger().save("it is at ", context.index(), ", run from " + before.node() + "; if "
                     + before.node() + " went off instead, correct the plug or address of " + node() + " first");
             runMethod(before);
         }
@@ -116,9 +157,9 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     }
 
     private void starveWatchdog(ClusterStatus before) throws IOException, InterruptedException {
-        new NodeScripts(node()).starveWatchdog(WatchdogConfig.of(active.config()).orElseThrow(() ->
+        new NodeScripts(node()).starveWatchdog(WatchdogConfig.of(active().config()).orElseThrow(() ->
                 new IOException("cluster.conf has no watchdog any more")), step().kind() == WalkStep.Kind.FENCE);
-        watch.lost(node(), System.currentTimeMillis());
+        context.watch().reset(node(), context.ledger().now());
         requireHit(awaitDepartures(before));
     }
 
@@ -129,16 +170,16 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     private void runMethod(ClusterStatus before) throws IOException, InterruptedException {
         var reasons = new ArrayList<String>();
         var action = new FenceAction(LocalAgents.begin(ActiveConfig.PROGRAM).catalogue(),
-                ReservationKey.complete(active.config()).stream().filter(one -> one.name().equals(node())).findFirst()
-                        .filter(_ -> new Provable(active.config()).method(step().proof()).isPresent())
+                ReservationKey.complete(active().config()).stream().filter(one -> one.name().equals(node())).findFirst()
+                        .filter(_ -> new Provable(active().config()).method(step().proof()).isPresent())
                         .orElseThrow(() -> new IOException("cluster.conf has no such method any more")),
                 (_, device) -> reasons.add(device.agent() + ": " + device.detail()), System.err);
         var hits = new ArrayList<FenceAction.Hit>();
         var bystanders = new ArrayList<FenceClaim>();
-        try (var claim = FenceClaim.take(active.paths(), node())) {
+        try (var claim = FenceClaim.take(active().paths(), node())) {
             before.nodes().stream().map(one -> one.name()).filter(before::has)
                     .filter(one -> !one.equals(node()) && !one.equals(before.node()))
-                    .forEach(one -> bystanders.add(FenceClaim.take(active.paths(), one)));
+                    .forEach(one -> bystanders.add(FenceClaim.take(active().paths(), one)));
             long began = System.currentTimeMillis();
             if (claim.isOver()) {
                 throw new IOException("somebody else has just fenced " + node());
@@ -146,8 +187,8 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
                     != FenceAction.Result.SUCCESS) {
                 throw new IOException(reasons.getLast());
             }
-            watch.lost(node(), began);
-            watch.note("the method reports success", System.currentTimeMillis());
+            context.watch().reset(node(), began);
+            context.note("the method reports success");
             if (step().kind() == WalkStep.Kind.CRASH) {
                 claim.end(false);
             }
@@ -156,8 +197,8 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
                 awaitReturnOfWrongNodes(gone);
             }
             requireHit(gone);
-            claim.end(!active.status().has(node()));
-            hits.forEach(hit -> action.reportTime(active.paths(), hit, true));
+            claim.end(!active().status().has(node()));
+            hits.forEach(hit -> action.reportTime(active().paths(), hit, true));
         } finally {
             bystanders.forEach(FenceClaim::close);
         }
@@ -168,7 +209,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
      * turn for ever, so the claims hold it back until the node has rejoined and needs no fencing.
      */
     private void awaitReturnOfWrongNodes(List<String> gone) throws IOException, InterruptedException {
-        patience.await(() -> rebooted().containsAll(gone) || !active.status().has(node()) ? Optional.empty()
+        context.patience().await(() -> rebooted().containsAll(gone) || !active().status().has(node()) ? Optional.empty()
                 : Optional.of(String.join(", ", gone) + " was hit instead of " + node()
                         + ", and is not fenced while it may come back"));
     }
@@ -176,8 +217,8 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     /** The first members to leave, or to join anew; none if all stay. */
     private List<String> awaitDepartures(ClusterStatus before) throws IOException, InterruptedException {
         var gone = new ArrayList<String>();
-        new Patience(active.config().totem().token().multipliedBy(2).plus(SILENCING)).await(() -> {
-            try (var cman = new StatusReader(active.paths(),
+        new Patience(active().config().totem().token().multipliedBy(2).plus(SILENCING)).await(() -> {
+            try (var cman = new StatusReader(active().paths(),
                     new StatusReader.Options(ActiveConfig.PROGRAM, PROBES, Optional.empty()))) {
                 var now = cman.nodes();
                 before.nodes().stream().filter(old -> before.has(old.name()) && now.stream().noneMatch(one ->
@@ -186,7 +227,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
             }
             return Optional.of(node() + " is still a member").filter(_ -> gone.isEmpty());
         });
-        gone.forEach(one -> watch.note(one + " has left the cluster", System.currentTimeMillis()));
+        gone.forEach(one -> context.note(one + " has left the cluster"));
         return gone;
     }
 
@@ -208,14 +249,14 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     }
 
     private void prove() throws IOException {
-        var proof = step().proof().at(journal.beginning(index).orElseThrow().atMs());
+        var proof = step().proof().at(context.journal().beginning(context.index()).orElseThrow().atMs());
         if (proof.kind().equals(Proof.WATCHDOG)) {
             new NodeScripts(node()).requireFiredWatchdog();
         }
-        var fingerprint = new Provable(active.config()).fingerprint(proof);
+        var fingerprint = new Provable(active().config()).fingerprint(proof);
         // In a crash, the timer may have stood in for the watchdog.
         if (fingerprint.isPresent() && (proof.kind().equals(Proof.METHOD) || step().kind() == WalkStep.Kind.FENCE)) {
-            new ProofFiles(active.paths()).noteFencing(new ProofFiles.Entry(proof, fingerprint.get()));
+            new ProofFiles(active().paths()).noteFencing(new ProofFiles.Entry(proof, fingerprint.get()));
         }
     }
 
@@ -225,18 +266,28 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
         for (var outcome : prediction.services().stream().filter(one -> one.is(Fate.MOVES)).toList()) {
             String name = Names.shortName(outcome.service());
             String predicted = String.join(" or ", outcome.to());
-            patience.require(() -> Optional.of(name + " has not come back; the prediction was " + predicted)
-                    .filter(_ -> watch.arrival(outcome.service()).isEmpty()));
-            String arrival = watch.arrival(outcome.service()).orElseThrow();
+            context.patience().require(() -> Optional.of(name + " has not come back; the prediction was " + predicted)
+                    .filter(_ -> arrival(outcome.service()).isEmpty()));
+            String arrival = arrival(outcome.service()).orElseThrow();
             lines.add(name + " came back on " + arrival
                     + (outcome.to().contains(arrival) ? ", as predicted" : ", but the prediction was " + predicted));
         }
         return String.join("; ", lines);
     }
 
+    /** Where a service has come back first. */
+    private Optional<String> arrival(String service) {
+        return new Course(context.journal()).movedBy(context.index()).stream()
+                .filter(one -> one.service().equals(service) && !one.lasts()).map(Outage::to).findFirst();
+    }
+
     /** The members that have booted since the step began. */
     private List<String> rebooted() throws IOException {
-        var before = List.of(journal.beginning(index).orElseThrow().mark().split(" "));
+        return rebootedSince(context.mark());
+    }
+
+    private List<String> rebootedSince(String mark) throws IOException {
+        var before = List.of(mark.split(" "));
         return boots().entrySet().stream().filter(now -> !before.contains(word(now))
                 && before.stream().anyMatch(old -> old.startsWith(now.getKey() + "="))).map(Map.Entry::getKey).toList();
     }
@@ -248,7 +299,7 @@ record NodeResets(ActiveConfig active, Journal journal, int index, Patience pati
     private SortedMap<String, String> boots() throws IOException {
         var boots = new TreeMap<String, String>();
         try {
-            new InternalClient(active.paths().socket("ccsd"), ActiveConfig.PROGRAM)
+            new InternalClient(active().paths().socket("ccsd"), ActiveConfig.PROGRAM)
                     .ask(new InternalRequest.ProbesQuery(PROBES.toMillis())).stream()
                     .flatMap(reply -> ((InternalReply.Probes) reply).members().stream())
                     .filter(one -> !one.boot().isEmpty()).forEach(one -> boots.put(one.node(), one.boot()));

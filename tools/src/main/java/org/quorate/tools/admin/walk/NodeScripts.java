@@ -35,7 +35,7 @@ record NodeScripts(String node) {
             exec 8< /run/cluster; flock -n -s 8
             ! grep -qs "^$walk " $result || exit 0
             (umask 077; : > $log)
-            (exec 8<&- 9>&-; cd / && eval "unset line walk log result; $line") >> $log 2>&1
+            (exec 8<&- 9>&-; cd / && eval "export QUORATE_WALK=$walk; unset line walk log result; $line") >> $log 2>&1
             echo "$walk $?" > $result; sync $result
             """;
     private static final String PATCH = """
@@ -47,7 +47,15 @@ record NodeScripts(String node) {
             """;
     private static final String REBOOT = """
             command -v reboot > /dev/null || { echo "it has no program reboot" >&2; exit 1; }
-            setsid sh -c 'sleep 2; reboot' < /dev/null > /dev/null 2>&1 &
+            rm -f /run/cluster/reboot.refused
+            setsid sh -c 'sleep 2; said=$(reboot 2>&1) || [ $? -gt 128 ] ||
+                (umask 077; echo "${said:-it has printed nothing}" > /run/cluster/reboot.refused)
+                ' < /dev/null > /dev/null 2>&1 &
+            """;
+    /** shutdown(8) leaves the first file under systemd, and the second under sysvinit. */
+    private static final String GOES_DOWN = """
+            [ -e /run/systemd/shutdown/scheduled ] || [ -e /run/shutdown.pid ] ||
+                [ "$(systemctl is-system-running)" = stopping ]
             """;
     private static final String UNFIRED = "/var/lib/cluster/watchdog.unfired";
     /**
@@ -106,6 +114,22 @@ record NodeScripts(String node) {
 
     private NodeShell.Result askForPatch() {
         return new NodeShell(node).run(OPEN_LOCK + "flock -n 9 && ! older_patch_runs || exit " + PATCH_RUNS, "", SHORT);
+    }
+
+    boolean hasPassed(long walk) {
+        return new NodeShell(node).run("grep -qx '" + walk + " 0' /var/lib/cluster/patch.result", "", SHORT).success();
+    }
+
+    boolean isAboutToReboot() {
+        return new NodeShell(node).run(GOES_DOWN, "", SHORT).success();
+    }
+
+    /** Fails with the error of {@code reboot}, if that has refused. */
+    void requireUnrefusedReboot() throws IOException {
+        var result = new NodeShell(node).run("cat /run/cluster/reboot.refused", "", SHORT);
+        if (result.success()) {
+            throw new IOException("reboot has refused on " + node + ": " + result.reason());
+        }
     }
 
     void reboot() throws IOException {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.walk.WalkMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** The command line of {@code quorate node patch}. */
 @Command(name = "patch", description = "Drain one node after the other, run a command there, and reboot it.",
         showEndOfOptionsDelimiterInUsageHelp = true,
-        footer = "%nExample: quorate node patch --reboot -- apt-get -y upgrade")
+        footer = "%nExample: quorate node patch --reboot -- dnf -y upgrade")
 public final class PatchCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -37,6 +38,6 @@ public final class PatchCommand implements Callable<Integer> {
         } else if (String.join("", command).isBlank() && !reboot && !options.aborts()) {
             throw new WrongInput("give --reboot, or '--' and a command, or both");
         }
-        return options.run(reboot ? WalkRequest.Mode.PATCH_AND_REBOOT : WalkRequest.Mode.PATCH, List.of(), command);
+        return options.run(reboot ? WalkMode.PATCH_AND_REBOOT : WalkMode.PATCH, List.of(), command);
     }
 }

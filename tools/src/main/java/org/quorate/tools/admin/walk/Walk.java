@@ -1,31 +1,52 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import org.quorate.walk.Journal.Outcome;
 
 /**
- * Takes the steps of a journal in turn. After a failure, it takes only those that restore what it has changed.
+ * Carries out what the {@link Course} says, and stores each result.
  *
- * @param self the node on which the command runs
+ * @param self the node that drives the walk
  */
-record Walk(Journal journal, Actions actions, String self, Consumer<String> progress) {
-    /** The cluster, as far as a walk acts on it. */
+record Walk(Ledger ledger, Actions actions, String self, Consumer<String> progress) {
+    /**
+     * The cluster, as far as a walk acts on it. Each call may be repeated after an interruption. An
+     * {@link IOException} is the failure of the step, unless it is a {@link Ledger.Unstored}.
+     */
     interface Actions {
         /**
-         * Takes a step, or the rest of it. It calls {@link Journal#begin} before it changes anything.
+         * Takes a step, or the rest of it. It calls {@link Ledger#begin} before it changes anything.
          *
          * @throws Elsewhere if only another member can go on
-         * @throws IOException if the step has to stay open
          */
         Taken take(int index) throws IOException, InterruptedException, Elsewhere;
+
+        /** Ends a step that is under way. It passes if its work is done already. */
+        Taken stop(int index) throws IOException, InterruptedException;
+
+        /** Takes a step that resumes a node, but only if a service has no other place. */
+        Taken resumeIfNeeded(int index) throws IOException, InterruptedException;
+
+        /** Gives the services that are down the time to come back, so that the report has their whole outage. */
+        void awaitServices() throws IOException, InterruptedException;
+
+        /** Removes secrets from what agents have said. */
+        String scrub(String detail);
     }
 
-    /** The result of a step, and what has happened during it. */
-    record Taken(Journal.Ending ending, List<Journal.Event> events) {}
+    /** The result of a step. */
+    record Taken(Outcome outcome, String detail) {
+        static final Taken PASSED = passed("");
+
+        static Taken passed(String detail) {
+            return new Taken(Outcome.PASSED, detail);
+        }
+
+        static Taken skipped(String detail) {
+            return new Taken(Outcome.SKIPPED, detail);
+        }
+    }
 
     /** The walk has come to the node on which it runs. */
     static final class Elsewhere extends Exception {
@@ -36,57 +57,53 @@ record Walk(Journal journal, Actions actions, String self, Consumer<String> prog
         }
     }
 
+    private interface Attempt {
+        Taken make() throws IOException, InterruptedException, Elsewhere;
+    }
+
     /**
-     * Walks to the end, and removes the journal.
+     * Walks to the end, and closes the journal.
      *
      * @throws IOException if the walk stays unfinished
      */
     void run() throws IOException, InterruptedException, Elsewhere {
-        for (var next = next(); next.isPresent(); next = next()) {
-            int index = next.get();
-            var step = journal.steps().get(index);
-            if (leadsToOwnFencing(index) && step.kind() == WalkStep.Kind.DRAIN && journal.beginning(index).isEmpty()) {
-                journal.store("it waits at " + journal.inWords(index));
-                throw new Elsewhere(self + " cannot watch its own fencing");
+        var journal = ledger.journal();
+        while (journal.overMs() == 0) {
+            switch (new Course(journal).next(self)) {
+                case Course.Take(int index) -> attempt(index, () -> actions.take(index));
+                case Course.Skip(int index) -> attempt(index, () -> Taken.skipped(""));
+                case Course.Stop(int index) -> attempt(index, () -> actions.stop(index));
+                case Course.ResumeIfNeeded(int index) -> attempt(index, () -> actions.resumeIfNeeded(index));
+                case Course.HandOver(int index) -> {
+                    ledger.save("it waits at ", index, "");
+                    throw new Elsewhere(self + " cannot watch its own fencing");
+                }
+                case Course.Finish() -> {
+                    actions.awaitServices();
+                    journal.close(ledger.now());
+                }
             }
-            progress.accept("Step " + (index + 1) + " of " + journal.steps().size() + ": " + step.words());
-            var taken = actions.take(index);
-            if (!taken.ending().detail().isEmpty()) {
-                progress.accept("  " + (taken.ending().passed() ? "" : "Failed: ") + taken.ending().detail());
-            }
-            journal.end(index, taken.ending(), taken.events());
         }
-        journal.delete();
     }
 
-    private Optional<Integer> next() {
-        var steps = journal.steps();
-        var open = IntStream.range(0, steps.size()).filter(index -> journal.ending(index).isEmpty()).boxed().toList();
-        if (journal.isAborted() || !journal.failures().isEmpty()) {
-            return open.stream().filter(this::hasToRestore).findFirst();
+    private void attempt(int index, Attempt attempt) throws IOException, InterruptedException, Elsewhere {
+        var journal = ledger.journal();
+        progress.accept("Step " + (index + 1) + " of " + journal.steps().size() + ": " + journal.step(index).words());
+        Taken taken;
+        try {
+            taken = attempt.make();
+        } catch (Ledger.Unstored open) {
+            throw open;
+        } catch (IOException failure) {
+            taken = new Taken(Outcome.FAILED, String.valueOf(failure.getMessage()));
+            new Course(journal).waysBack(index).forEach(journal::plan);
         }
-        // A node's visit is finished first. Then the other nodes come before the own one.
-        var visits = open.stream().filter(index -> steps.get(index).kind() != WalkStep.Kind.RETURN
-                && steps.get(index).kind() != WalkStep.Kind.MOVE).toList();
-        return visits.stream()
-                .filter(index -> hasBegun(step -> step.node().equals(steps.get(index).node()))).findFirst()
-                .or(() -> visits.stream().filter(index -> !leadsToOwnFencing(index)).findFirst())
-                .or(() -> open.stream().findFirst());
-    }
-
-    private boolean leadsToOwnFencing(int index) {
-        return journal.steps().get(index).node().equals(self) && journal.steps().stream().anyMatch(WalkStep::fences);
-    }
-
-    private boolean hasToRestore(int index) {
-        var step = journal.steps().get(index);
-        return step.restores() && hasBegun(other -> step.kind() == WalkStep.Kind.RESUME
-                ? other.kind() == WalkStep.Kind.DRAIN && other.node().equals(step.node())
-                : other.kind() == WalkStep.Kind.MOVE ? other.subject().equals(step.subject()) : !other.restores());
-    }
-
-    private boolean hasBegun(Predicate<WalkStep> which) {
-        return IntStream.range(0, journal.steps().size())
-                .anyMatch(index -> journal.beginning(index).isPresent() && which.test(journal.steps().get(index)));
+        boolean failed = taken.outcome() == Outcome.FAILED;
+        String detail = actions.scrub(taken.detail()).strip();
+        if (!detail.isEmpty()) {
+            progress.accept("  " + (failed ? "Failed: " : "") + detail);
+        }
+        journal.end(index, taken.outcome(), detail, ledger.now());
+        ledger.save(failed ? "it has failed at " : "it has passed ", index, "");
     }
 }

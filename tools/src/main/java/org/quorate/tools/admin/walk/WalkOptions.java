@@ -23,13 +23,19 @@ import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
-import org.quorate.tools.admin.change.Orders;
+import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.report.Redaction;
-import org.quorate.tools.admin.walk.WalkReport.Result;
+import org.quorate.tools.admin.walk.Conclusion.Result;
+import org.quorate.tools.ccs.Login;
 import org.quorate.tools.cli.Table;
-import org.quorate.tools.service.SettleWait;
+import org.quorate.tools.service.Seconds;
+import org.quorate.walk.Journal;
+import org.quorate.walk.PastWalks;
+import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkReport;
+import org.quorate.walk.WalkStore;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.WalkNote;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,22 +61,13 @@ public final class WalkOptions {
     private boolean abort;
     @Option(names = "--timeout", paramLabel = "TIME", description = "The limit of each wait; 10m by default.")
     private Optional<String> timeout = Optional.empty();
+    @Option(names = "--hold", paramLabel = "TIME",
+            description = "How long a service must keep running after a move; 15s by default.")
+    private String hold = "15s";
     @Option(names = "--json", description = "Print the report as JSON.")
     private boolean json;
     @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as one HTML file.")
     private Optional<Path> html = Optional.empty();
-
-    private record ClusterValues(Orders orders) implements Journal.Values {
-        @Override
-        public String read(String name) throws IOException {
-            return orders.value("", name);
-        }
-
-        @Override
-        public void write(String name, String value) throws IOException {
-            orders.setValue("", name, value);
-        }
-    }
 
     /** For picocli. */
     public WalkOptions() {}
@@ -88,9 +85,9 @@ public final class WalkOptions {
     }
 
     /** Returns the exit status. */
-    int run(WalkRequest.Mode mode, List<String> services, List<String> command) throws IOException,
+    int run(WalkMode mode, List<String> services, List<String> command) throws IOException,
             InterruptedException {
-        var settle = ChangeOptions.settleWait(timeout);
+        var terms = terms();
         if (html.filter(file -> Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isWritable(file.toAbsolutePath().getParent()))
                 .isPresent()) {
@@ -101,34 +98,46 @@ public final class WalkOptions {
             active.node(node);
         }
         var status = active.quorateStatus();
-        WalkReport report;
+        Ended ended;
         try (var session = LockSession.open(active.paths().socket("dlmd"), WalkNote.ATTRIBUTE, 0, _ -> { });
                 var _ = session.tryAcquire("walk", LockMode.EX, LOCK_WAIT).orElseThrow(() ->
                         new IOException("a drill or patch is running, or waits for its confirmation;"
                                 + " wait for it, or end it with Ctrl-C"))) {
-            report = walk(active, status, new WalkRequest(mode, services, nodes, command), settle);
+            ended = walk(active, status, new WalkRequest(mode, services, nodes, command), terms);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }
-        print(report);
-        return report.result().exitStatus();
+        print(status.cluster(), ended);
+        return ended.conclusion().result().exitStatus();
     }
 
-    private WalkReport walk(ActiveConfig active, ClusterStatus status, WalkRequest request, SettleWait settle)
+    private Journal.Terms terms() throws WrongInput {
+        try {
+            return new Journal.Terms(ChangeOptions.settleWait(timeout).limit(), Seconds.parse("--hold", hold), false,
+                    Login.ofCaller());
+        } catch (IllegalArgumentException wrong) {
+            throw new WrongInput(wrong.getMessage());
+        }
+    }
+
+    private record Ended(Journal journal, Conclusion conclusion, List<String> notes) {}
+
+    private Ended walk(ActiveConfig active, ClusterStatus status, WalkRequest request, Journal.Terms terms)
             throws IOException, InterruptedException {
-        var values = new ClusterValues(active.orders());
-        var unfinished = Journal.read(values);
-        if (!abort && unfinished.filter(old -> !old.isFor(request)).isPresent()) {
+        var store = new WalkStore(WalkStore.Values.of(active.paths()));
+        var unfinished = store.read();
+        if (!abort && unfinished.filter(old -> !old.digest().equals(request.digest())).isPresent()) {
             throw new IOException("'quorate " + unfinished.get().command() + "' has not finished; repeat exactly that"
                     + " command to continue it, or end it with 'quorate drill --abort'");
         }
         var planned = abort || unfinished.isPresent() ? new WalkPlanner.Planned(List.of(), List.of())
                 : new WalkPlanner(active, status, request).plan();
-        var journal = unfinished.orElseGet(() -> Journal.of(values, request, planned.steps(),
+        var journal = unfinished.orElseGet(() -> Journal.of(request.words(), request.digest(), planned.steps(),
                 System.currentTimeMillis()));
+        journal.agree(terms);
         var scrub = Redaction.of(active.paths(), active.draft().bytes());
-        BiFunction<Result, String, WalkReport> ending = (result, message) ->
-                new WalkReport(status.cluster(), journal, result, scrub.apply(message).strip(), planned.notes());
+        BiFunction<Result, String, Ended> ending = (result, message) ->
+                new Ended(journal, new Conclusion(result, scrub.apply(message).strip()), planned.notes());
         if (!abort) {
             printPlan(journal, planned.notes());
             // With --force, the output may go to a log, and the command may hold a password.
@@ -137,7 +146,7 @@ public final class WalkOptions {
             }
             requireShells(journal);
             var obstacle = unfinished.isPresent() ? Optional.<String>empty()
-                    : new Patience(FIRST_WAIT).await(new Wellness(active.paths(), request.mode(), journal)::obstacle);
+                    : new Patience(FIRST_WAIT).await(new Wellness(active.paths(), journal)::obstacle);
             if (obstacle.isPresent()) {
                 return ending.apply(Result.FAILED, "nothing was changed, because " + obstacle.get()
                         + "; 'quorate check' says what to do");
@@ -148,12 +157,16 @@ public final class WalkOptions {
         } else if (!abort && !isConfirmed()) {
             return ending.apply(Result.REFUSED, "nothing was changed; confirm on a terminal, or add --force");
         }
-        return finish(new Walk(journal, new StepActions(active.paths(), request, journal, settle, scrub, progress()),
-                status.node(), this::say), ending);
+        var ledger = new Ledger(journal, store, System::currentTimeMillis);
+        var watch = new OutageWatch(journal);
+        try (var _ = ServiceFeed.start(active, journal, watch)) {
+            return finish(new Walk(ledger, new StepActions(active.paths(), request.script(), ledger, watch, scrub,
+                    progress()), status.node(), this::say), ending);
+        }
     }
 
-    private WalkReport finish(Walk walk, BiFunction<Result, String, WalkReport> ending) throws InterruptedException {
-        var journal = walk.journal();
+    private Ended finish(Walk walk, BiFunction<Result, String, Ended> ending) throws InterruptedException {
+        var journal = walk.ledger().journal();
         String again = "quorate " + journal.command();
         var hint = new Thread(() -> System.err.println("quorate: interrupted; repeat the command on any member to"
                 + " continue, or clean up with 'quorate drill --abort'"));
@@ -161,8 +174,12 @@ public final class WalkOptions {
         try {
             if (abort) {
                 journal.abort();
+                walk.ledger().save("it was aborted, and has yet to clean up");
             }
             walk.run();
+            new PastWalks(Paths.ofSystem()).keep(journal);
+            WalkStore.Values.of(Paths.ofSystem()).write("", OpenWalk.ADOPTED, "");
+            walk.ledger().store().delete();
         } catch (Walk.Elsewhere own) {
             return ending.apply(Result.UNFINISHED, own.getMessage() + "; to continue, run on another member: " + again);
         } catch (IOException unstored) {
@@ -172,11 +189,8 @@ public final class WalkOptions {
         } finally {
             withdraw(hint);
         }
-        if (!journal.failures().isEmpty()) {
-            return ending.apply(Result.FAILED, String.join("; ", journal.failures()));
-        }
-        return journal.isAborted() ? ending.apply(Result.ABORTED, "It was aborted, and has cleaned up.")
-                : ending.apply(Result.PASSED, "All steps have passed.");
+        var conclusion = Conclusion.of(journal);
+        return ending.apply(conclusion.result(), conclusion.message());
     }
 
     private static void withdraw(Thread hook) {
@@ -190,7 +204,8 @@ public final class WalkOptions {
     private void printPlan(Journal journal, List<String> notes) {
         for (int index = 0; index < journal.steps().size(); index++) {
             say(index + 1 + ". " + journal.steps().get(index).words()
-                    + journal.ending(index).map(end -> end.passed() ? " (done)" : " (failed)").orElse(""));
+                    + journal.ending(index)
+                    .map(end -> end.outcome() == Journal.Outcome.FAILED ? " (failed)" : " (done)").orElse(""));
         }
         notes.forEach(this::say);
     }
@@ -200,7 +215,7 @@ public final class WalkOptions {
         var reached = new HashSet<String>();
         for (int index = 0; index < journal.steps().size() && journal.failures().isEmpty(); index++) {
             var step = journal.steps().get(index);
-            boolean needed = step.subject().isEmpty() && step.kind() != WalkStep.Kind.DRAIN && !step.restores();
+            boolean needed = step.subject().isEmpty() && (step.fences() || step.patches());
             if (needed && journal.ending(index).isEmpty() && reached.add(step.node())
                     && journal.beginning(index).isEmpty()) {
                 new NodeScripts(step.node()).requireReachable();
@@ -214,22 +229,25 @@ public final class WalkOptions {
                 .filter(answer -> answer.strip().matches("(?i)y|yes")).isPresent();
     }
 
-    private void print(WalkReport report) throws IOException {
+    private void print(String cluster, Ended ended) throws IOException {
         var out = spec.commandLine().getOut();
+        var report = WalkReport.of(ended.journal(), System.currentTimeMillis());
+        var end = ended.conclusion();
         if (json) {
-            out.print(report.json());
-        } else if (report.journal().ending(0).isPresent() && report.result() != Result.PLANNED
-                && report.result() != Result.REFUSED) {
-            out.println(report.text());
+            out.print(new ReportText(report).json(cluster, end, ended.notes()));
+        } else if (report.steps().stream().anyMatch(step -> step.endedMs() > 0) && end.result() != Result.PLANNED
+                && end.result() != Result.REFUSED) {
+            out.println(new ReportText(report).text());
         }
         out.flush();
-        if (report.result().exitStatus() == 0) {
-            say(report.message());
+        if (end.result().exitStatus() == 0) {
+            say(end.message());
         } else {
-            spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Table.printable(report.message()));
+            spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Table.printable(end.message()));
         }
         if (html.isPresent()) {
-            AtomicFile.write(html.get().toAbsolutePath(), report.html().getBytes(UTF_8), 0644);
+            AtomicFile.write(html.get().toAbsolutePath(), new ReportPage(report).html(cluster, end).getBytes(UTF_8),
+                    0644);
         }
     }
 }

@@ -20,8 +20,10 @@ import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.WrongInput;
-import org.quorate.tools.admin.walk.WalkStep.Kind;
 import org.quorate.tools.service.ExplanationQuery;
+import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkStep;
+import org.quorate.walk.WalkStep.Kind;
 import org.quorate.whatif.Plan;
 import org.quorate.wording.Wording;
 
@@ -48,7 +50,7 @@ final class WalkPlanner {
     }
 
     Planned plan() throws IOException {
-        if (request.mode() == WalkRequest.Mode.SERVICES) {
+        if (request.mode() == WalkMode.SERVICES) {
             planMoves();
         } else {
             planVisits();
@@ -60,8 +62,23 @@ final class WalkPlanner {
     }
 
     private Stream<ClusterStatus.Service> owned() {
+        return movable(active, status);
+    }
+
+    /** The services that run on one node, and are not paused. */
+    static Stream<ClusterStatus.Service> movable(ActiveConfig active, ClusterStatus status) {
+        var provable = new Provable(active.config());
         return status.services().stream().filter(one -> one.isRecordedAs(ServiceState.STARTED) && !one.frozen()
                 && provable.service(one.name()).filter(ServiceSettings::hasOwner).isPresent());
+    }
+
+    /** The nodes that could take a service now. */
+    static List<String> takers(ActiveConfig active, String service) throws IOException {
+        return switch (ExplanationQuery.ask(active.paths(), ServiceName.parse(service), Wording.QUORATE)) {
+            case ExplanationQuery.Why(var why) -> why.nodes().stream().filter(Explanation.Node::canTake)
+                    .map(Explanation.Node::name).toList();
+            case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
+        };
     }
 
     private void planMoves() throws IOException {
@@ -73,14 +90,8 @@ final class WalkPlanner {
             named.add(Names.nameOf(active.names().service(service)).text());
         }
         for (var service : owned().filter(one -> named.isEmpty() || named.contains(one.name())).toList()) {
-            var targets = switch (ExplanationQuery.ask(active.paths(), ServiceName.parse(service.name()),
-                    Wording.QUORATE)) {
-                case ExplanationQuery.Why(var why) -> why.nodes().stream().filter(Explanation.Node::canTake)
-                        .map(Explanation.Node::name).filter(node -> !node.equals(service.owner())
-                                && request.visits(node))
-                        .toList();
-                case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
-            };
+            var targets = takers(active, service.name()).stream()
+                    .filter(node -> !node.equals(service.owner()) && request.visits(node)).toList();
             targets.forEach(node -> steps.add(new WalkStep(Kind.MOVE, node, service.name())));
             if (!targets.isEmpty()) {
                 steps.add(new WalkStep(Kind.RETURN, service.owner(), service.name()));
@@ -102,15 +113,19 @@ final class WalkPlanner {
 
     private void planVisits() throws IOException {
         var mode = request.mode();
-        for (var node : order(status, mode.patches()).stream().filter(one -> request.visits(one.name())).toList()) {
+        var nodes = order(status, mode.patches()).stream().filter(one -> request.visits(one.name())).toList();
+        for (var node : nodes) {
             var work = mode.patches() ? patchOf(node.name()) : fencingOf(node.name());
-            boolean drains = !work.isEmpty() && mode != WalkRequest.Mode.CRASH && !node.maintenance();
+            boolean drains = !work.isEmpty() && mode != WalkMode.CRASH && !node.maintenance();
             if (drains) {
-                steps.add(new WalkStep(Kind.DRAIN, node.name(), ""));
+                steps.add(new WalkStep(Kind.DRAIN, node.name()));
             }
             steps.addAll(work);
             if (drains) {
-                steps.add(new WalkStep(Kind.RESUME, node.name(), ""));
+                steps.add(new WalkStep(Kind.RESUME, node.name()));
+            }
+            if (drains && mode.patches() && !node.equals(nodes.getLast()) && owned().findAny().isPresent()) {
+                steps.add(new WalkStep(Kind.TRY, node.name()));
             }
             if (!work.isEmpty()) {
                 noteInterruptions("As the services run now, the visit to " + node.name() + " interrupts ",
@@ -135,7 +150,7 @@ final class WalkPlanner {
 
     private List<WalkStep> patchOf(String node) {
         return Stream.of(Kind.RUN, Kind.REBOOT).filter(kind -> kind == Kind.RUN ? !request.command().isEmpty()
-                : request.mode() == WalkRequest.Mode.PATCH_AND_REBOOT).map(kind -> new WalkStep(kind, node, ""))
+                : request.mode() == WalkMode.PATCH_AND_REBOOT).map(kind -> new WalkStep(kind, node, ""))
                 .toList();
     }
 
@@ -153,7 +168,7 @@ final class WalkPlanner {
                     .isPresent()) {
                 notes.add("Method " + way.subject() + " of " + node + " is left out, because it resets no machine.");
             } else {
-                work.add(new WalkStep(request.mode() == WalkRequest.Mode.CRASH ? Kind.CRASH : Kind.FENCE, node,
+                work.add(new WalkStep(request.mode() == WalkMode.CRASH ? Kind.CRASH : Kind.FENCE, node,
                         way.subject()));
             }
         }

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.walk.WalkMode;
 
 /**
  * What an administrator has asked for.
@@ -14,26 +15,7 @@ import org.quorate.tools.admin.remote.NodeShell;
  * @param nodes    the nodes to visit; none for all
  * @param command  the words of a patch, which are never stored
  */
-record WalkRequest(Mode mode, List<String> services, List<String> nodes, List<String> command) {
-    /** The kinds of walks, each with its words. */
-    enum Mode {
-        SERVICES("drill"),
-        FENCE("drill --fence"),
-        CRASH("drill --fence --crash"),
-        PATCH("node patch"),
-        PATCH_AND_REBOOT("node patch --reboot");
-
-        private final String words;
-
-        Mode(String words) {
-            this.words = words;
-        }
-
-        boolean patches() {
-            return this == PATCH || this == PATCH_AND_REBOOT;
-        }
-    }
-
+record WalkRequest(WalkMode mode, List<String> services, List<String> nodes, List<String> command) {
     WalkRequest {
         services = services.stream().map(Names::shortName).distinct().sorted().toList();
         nodes = nodes.stream().distinct().sorted().toList();
@@ -41,7 +23,7 @@ record WalkRequest(Mode mode, List<String> services, List<String> nodes, List<St
 
     /** The words after {@code quorate}. */
     String words() {
-        return Stream.of(Stream.of(mode.words), nodes.stream().map("--node "::concat), services.stream(),
+        return Stream.of(Stream.of(mode.words()), nodes.stream().map("--node "::concat), services.stream(),
                 Stream.of("-- COMMAND").filter(_ -> !command.isEmpty())).flatMap(some -> some)
                 .collect(Collectors.joining(" "));
     }

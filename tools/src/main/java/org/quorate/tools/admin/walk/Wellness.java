@@ -1,46 +1,98 @@
 package org.quorate.tools.admin.walk;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
+import org.quorate.health.Remedy;
 import org.quorate.health.Severity;
+import org.quorate.proof.Provable;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.check.HealthReport;
+import org.quorate.walk.Journal;
+import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkStep;
+import org.quorate.walk.WalkStep.Kind;
+import org.quorate.wire.internal.Proof;
 
 /** The verdict of {@code quorate check}, without the warnings that a walk causes or is meant to end. */
-record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
+record Wellness(Paths paths, Journal journal) {
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(20);
+    /** A service that has had no primary for so long is not just electing one. */
+    private static final Duration ELECTION = Duration.ofSeconds(5);
 
     /** The first problem that stands against the next step. */
-    Optional<String> obstacle() {
+    Optional<String> obstacle() throws IOException {
         var visited = journal.steps().stream().filter(step -> !step.restores()).toList();
         // Only a node that the administrator has drained is visited without a step that empties it.
         if (visited.stream().map(WalkStep::node).distinct().count() == 1 && visited.stream().map(WalkStep::kind)
-                .allMatch(List.of(WalkStep.Kind.RUN, WalkStep.Kind.REBOOT, WalkStep.Kind.FENCE)::contains)) {
+                .allMatch(List.of(Kind.ASK, Kind.RUN, Kind.REBOOT, Kind.FENCE)::contains)) {
             return obstacleWithout(visited.getFirst().node());
         }
         return first(HealthReport.of(paths, DAEMON_LIMIT, System.currentTimeMillis()).health().problems());
     }
 
-    /** The obstacle to the next step while this node is drained. A second node's failure is not predicted then. */
-    Optional<String> obstacleWithout(String node) {
-        return first(HealthReport.ofPresent(paths, DAEMON_LIMIT,
-                System.currentTimeMillis()).health().problems().stream()
-                .filter(one -> !(one.is(ProblemKind.MAINTENANCE) && one.subject().equals(node))).toList());
+    /**
+     * The obstacle to the next step while this node is drained. A second node's failure is not predicted then.
+     *
+     * @throws IOException if no wait would help, because the walk's own drain keeps a service down
+     */
+    Optional<String> obstacleWithout(String node) throws IOException {
+        var problems = present();
+        var stranded = journal.drained().isPresent() ? stranded(node, problems) : Optional.<String>empty();
+        if (stranded.isPresent()) {
+            throw new IOException(stranded.get());
+        }
+        return first(problems.stream().filter(one -> !(one.is(ProblemKind.MAINTENANCE) && one.subject().equals(node)))
+                .toList());
+    }
+
+    /** Says which service has gone down during the walk, and has no place left but this drained node. */
+    Optional<String> stranded(String node) throws IOException {
+        return stranded(node, present());
+    }
+
+    private Optional<String> stranded(String node, List<HealthProblem> problems) throws IOException {
+        if (problems.stream().noneMatch(one -> journal.isDown(one.subject()))) {
+            return Optional.empty();
+        }
+        var allowed = new Provable(ActiveConfig.read(paths).config()).servicesOn(node).map(Proof::subject).toList();
+        return withoutPlace(problems, allowed::contains, System.currentTimeMillis())
+                .map(service -> Names.shortName(service) + " has no other place than " + node);
+    }
+
+    Optional<String> withoutPlace(List<HealthProblem> problems, Predicate<String> allowed, long nowMs) {
+        return problems.stream().filter(one -> journal.isDown(one.subject()) && allowed.test(one.subject()))
+                .filter(one -> one.is(ProblemKind.SERVICE_DOWN) && advises(one, Remedy.AWAIT_NODE, Remedy.AWAIT_RETRY)
+                        || one.is(ProblemKind.NO_PRIMARY) && !advises(one, Remedy.AWAIT_FENCING)
+                                && nowMs - one.sinceMs() >= ELECTION.toMillis())
+                .map(HealthProblem::subject).findFirst();
+    }
+
+    private static boolean advises(HealthProblem problem, Remedy... remedies) {
+        return Stream.of(remedies).anyMatch(one -> one.text().equals(problem.advice()));
+    }
+
+    private List<HealthProblem> present() {
+        return HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis()).health().problems();
     }
 
     Optional<String> first(List<HealthProblem> problems) {
         var retried = problems.stream().filter(one -> one.is(ProblemKind.START_FAILED) && journal.steps()
-                .contains(new WalkStep(WalkStep.Kind.MOVE, one.node(), one.subject()))).toList();
+                .contains(new WalkStep(Kind.MOVE, one.node(), one.subject()))).toList();
         var services = retried.stream().map(HealthProblem::subject).toList();
         return problems.stream().filter(one -> one.weight() != Severity.NOTICE && !retried.contains(one)
                         && !one.is(ProblemKind.WALK_UNFINISHED)
                         // A margin tells of the past, and a drill's own calls may have narrowed it.
                         && !one.is(ProblemKind.TOKEN_MARGIN, ProblemKind.DISK_MARGIN, ProblemKind.ARBITER_MARGIN,
                                 ProblemKind.FENCE_MARGIN, ProblemKind.AGENT_MARGIN)
-                        && !(mode.patches() && one.is(ProblemKind.RELEASE_DIFFERS))
+                        && !(journal.mode().patches() && one.is(ProblemKind.RELEASE_DIFFERS))
                         && !(one.is(ProblemKind.NO_FAILOVER, ProblemKind.NO_READY_NODE)
                                 && services.contains(one.subject()))
                         && !(one.is(ProblemKind.SERVICE_RECOVERED)
@@ -51,7 +103,7 @@ record Wellness(Paths paths, WalkRequest.Mode mode, Journal journal) {
 
     /** A crash makes failures. An earlier one was judged when the walk began. */
     private boolean isExcused(HealthProblem recovered) {
-        return journal.beginning(0).isPresent()
-                && (mode == WalkRequest.Mode.CRASH || recovered.sinceMs() < journal.beganMs());
+        return journal.indexes().anyMatch(index -> journal.beginning(index).isPresent())
+                && (journal.mode() == WalkMode.CRASH || recovered.sinceMs() < journal.beganMs());
     }
 }

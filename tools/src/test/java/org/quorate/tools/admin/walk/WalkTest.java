@@ -3,129 +3,153 @@ package org.quorate.tools.admin.walk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CancellationException;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.health.ProblemKind;
-import org.quorate.system.Paths;
-import org.quorate.tools.admin.walk.WalkStep.Kind;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.walk.Journal;
+import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkStep;
+import org.quorate.walk.WalkStore;
 
-/** The order of the steps, with a cluster that only notes them. */
+/** The order of the steps. {@link ModelCluster} judges each single action. */
 class WalkTest {
-    private static final WalkRequest REQUEST = new WalkRequest(WalkRequest.Mode.FENCE, List.of(), List.of(), List.of());
-    private static final String ODD = "<script>; 100% é|";
-    private static final List<WalkStep> PLAN = Stream.concat(Stream.of("a", "b").flatMap(node ->
-                    Stream.of(Kind.DRAIN, Kind.FENCE, Kind.RESUME).map(kind -> new WalkStep(kind, node, ""))),
-            Stream.of(new WalkStep(Kind.RETURN, "a", ODD))).toList();
+    private ModelCluster cluster = new ModelCluster();
 
-    private final Map<String, String> stored = new HashMap<>();
-    private final List<Integer> taken = new ArrayList<>();
-    private int writesLeft = Integer.MAX_VALUE;
-    private final Journal.Values values = new Journal.Values() {
-        @Override
-        public String read(String name) {
-            return stored.getOrDefault(name, "");
-        }
-
-        @Override
-        public void write(String name, String value) {
-            if (writesLeft-- == 0) {
-                throw new CancellationException();
-            }
-            assertThat(name + value).hasSizeLessThanOrEqualTo(1024);
-            stored.compute(name, (_, _) -> value.isEmpty() ? null : value);
-        }
-    };
-
-    private Journal walk(String self, int failing) throws Exception {
-        var journal = Journal.read(values).orElseGet(() -> Journal.of(values, REQUEST, PLAN, 1));
-        new Walk(journal, index -> {
-            try {
-                journal.begin(index, "", 2);
-            } catch (IOException unexpected) {
-                throw new UncheckedIOException(unexpected);
-            }
-            taken.add(index);
-            return new Walk.Taken(new Journal.Ending(3, index != failing, 0, ODD.repeat(30)), List.of());
-        }, self, _ -> { }).run();
-        return journal;
+    private Journal walk(WalkMode mode) throws Exception {
+        cluster.order(mode);
+        return cluster.drive("d", false);
     }
 
+    private String lastActions(int count) {
+        return String.join(", ", cluster.actions.subList(cluster.actions.size() - count, cluster.actions.size()))
+                .replace(ModelCluster.SERVICE.substring("service:".length()), "it");
+    }
+
+    @ParameterizedTest(name = "{0}, {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # mode  | fails                   | stranded | last actions                           | drained | owner
+          PATCH | nothing                 | false    | reboot c, resume c                     | []      | a
+          PATCH | run the command on a    | false    | drain a, run the command on a          | [a]     | c
+          PATCH | run the command on a    | true     | run the command on a, resume a         | []      | c
+          PATCH | reboot b                | false    | run the command on b, reboot b         | [b]     | a
+          PATCH | try services on a       | false    | try services on a, put it back on c    | []      | c
+          PATCH | drain b                 | false    | drain b, resume b                      | []      | a
+          FENCE | nothing                 | false    | resume c, put it back on c             | []      | c
+          FENCE | drain c                 | false    | drain c, resume c, put it back on c    | []      | c
+          FENCE | fence a by its watchdog | false    | resume a, put it back on c             | []      | c
+        """)
+    void afterAFailureOnlyWhatIsFitIsRestored(WalkMode mode, String failing, boolean stranded, String last,
+            String drained, String owner) throws Exception {
+        cluster.failing = failing;
+        cluster.stranded = stranded;
+
+        var journal = walk(mode);
+
+        assertThat(lastActions(last.split(",").length)).isEqualTo(last);
+        assertThat(journal.failures()).hasSize(failing.equals("nothing") ? 0 : 1);
+        assertThat(cluster.drained).hasToString(drained).containsExactlyElementsOf(journal.drained().stream().toList());
+        assertThat(cluster.owner).isEqualTo(owner);
+    }
+
+    @Test
+    void aFailedDrainOfAPatchPutsTheServiceBack() throws Exception {
+        cluster.owner = "a";
+        cluster.failing = "drain a";
+
+        walk(WalkMode.PATCH);
+
+        assertThat(lastActions(3)).isEqualTo("drain a, resume a, put it back on a");
+    }
+
+    @Test
+    void aNodeWithoutWorkIsLeftAloneAndKeepsItsService() throws Exception {
+        cluster.idle.addAll(List.of("a", "c"));
+
+        assertThat(Conclusion.of(walk(WalkMode.PATCH)).result()).isEqualTo(Conclusion.Result.PASSED);
+
+        assertThat(cluster.actions).allMatch(action -> action.endsWith(" b"));
+        assertThat(cluster.owner).isEqualTo("c");
+    }
+
+    @Test
+    void theOwnFencingIsLeftToAnotherMember() throws Exception {
+        cluster.order(WalkMode.FENCE);
+        assertThatThrownBy(() -> cluster.drive("a", false)).isInstanceOf(Walk.Elsewhere.class);
+        assertThat(cluster.actions).noneMatch(action -> action.contains(" a"));
+
+        assertThat(cluster.drive("b", false).failures()).isEmpty();
+    }
+
+    /** Each seed has a failing step, power cuts of the driver, and perhaps a colleague who aborts. */
+    @ParameterizedTest
+    @EnumSource(names = {"PATCH", "FENCE"})
+    void anyTroubleLeavesAtMostAnUnfitNodeDrained(WalkMode mode) throws Exception {
+        int first = Integer.getInteger("quorate.first", 0);
+        for (int seed = first; seed < first + 1500; seed++) {
+            try {
+                walkInTrouble(mode, new Random(seed * 7919L));
+            } catch (AssertionError broken) {
+                throw new AssertionError("seed " + seed + ", after " + cluster.actions, broken);
+            }
+        }
+    }
+
+    private void walkInTrouble(WalkMode mode, Random random) throws Exception {
+        cluster = new ModelCluster();
+        var plan = ModelCluster.plan(mode);
+        cluster.owner = ModelCluster.NODES.get(random.nextInt(3));
+        cluster.failing = random.nextBoolean() ? plan.get(random.nextInt(plan.size())).words() : "";
+        cluster.stranded = random.nextInt(4) == 0;
+        cluster.order(mode);
+        var end = Optional.<Journal>empty();
+        for (int drivers = 0; end.isEmpty(); drivers++) {
+            assertThat(drivers).as("drivers").isLessThan(1000);
+            cluster.powerLeft = random.nextInt(40);
+            try {
+                end = Optional.of(cluster.drive(ModelCluster.NODES.get(random.nextInt(3)), random.nextInt(12) == 0));
+            } catch (ModelCluster.PowerCut | Walk.Elsewhere _) {
+                assertThat(cluster.drained).isSubsetOf(new WalkStore(cluster).read().orElseThrow().steps().stream()
+                        .map(WalkStep::node).toList());
+            }
+        }
+        var journal = end.get();
+        assertThat(cluster.drained).containsAll(cluster.stranded ? List.of() : cluster.unfit)
+                .containsExactlyElementsOf(journal.drained().stream().toList());
+        if (cluster.stranded || !mode.patches() || !journal.cleansUp()) {
+            assertThat(cluster.drained).isEmpty();
+        }
+        if (!journal.cleansUp()) {
+            assertThat(cluster.actions).containsAll(plan.stream().filter(step -> step.kind() != WalkStep.Kind.ASK)
+                    .map(WalkStep::words).toList());
+        }
+        cluster.powerLeft = Integer.MAX_VALUE;
+        new WalkStore(cluster).delete();
+        assertThat(cluster.attributes).isEmpty();
+    }
+
+    /** The text is what release 0.5.0 has stored when it was interrupted in its second visit. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # fails | steps that are taken
-        -1      | [0, 1, 2, 3, 4, 5, 6]
-        0       | [0, 2, 6]
-        1       | [0, 1, 2, 6]
-        2       | [0, 1, 2, 6]
-        4       | [0, 1, 2, 3, 4, 5, 6]
+        # aborts | actions
+          false  | fence a by method 1, resume a
+          true   | resume a
         """)
-    void afterAFailureOnlyWhatWasChangedIsRestored(int failing, String steps) throws Exception {
-        assertThat(walk("c", failing).failures()).hasSize(failing < 0 ? 0 : 1);
+    void aWalkOfTheLastReleaseCanBeFinishedOrAborted(boolean aborts, String actions) throws Exception {
+        cluster.attributes.put("quorate-walk", "1 1 drill --fence|it has passed step 1 of 6, drain a");
+        cluster.attributes.put("quorate-walk-0", "walk 5e1 9;" + Stream.of("a", "b").map(node ->
+                "step DRAIN %1$s ;step FENCE %1$s 1;step RESUME %1$s ;".formatted(node)).reduce("", String::concat)
+                + "began 3 10 ;ended 3 11 true 0 ;began 4 12 b%3D1;ended 4 13 true 0 ;began 5 14 ;ended 5 15 true 0 ;"
+                + "began 0 16 ;event 17 web+stops+on+a;ended 0 18 true 300 ;beg");
+        cluster.drained.add("a");
 
-        assertThat(taken).hasToString(steps);
-        assertThat(stored).isEmpty();
-    }
+        var journal = cluster.drive("b", aborts);
 
-    @Test
-    void theOwnNodeIsLeftToAnotherMember() throws Exception {
-        assertThatThrownBy(() -> walk("a", -1)).isInstanceOf(Walk.Elsewhere.class);
-        walk("b", -1);
-
-        assertThat(taken).containsExactly(3, 4, 5, 0, 1, 2, 6);
-    }
-
-    @Test
-    void anInterruptionAtAnyWriteLosesNoStepAndRepeatsAtMostOne() throws Exception {
-        for (int writes = 0; writes < 34; writes++) {
-            taken.clear();
-            writesLeft = writes;
-            assertThatThrownBy(() -> walk("c", -1)).isInstanceOf(CancellationException.class);
-
-            var journal = walk("c", -1);
-
-            assertThat(taken).isSorted().containsOnly(0, 1, 2, 3, 4, 5, 6).hasSizeLessThan(PLAN.size() + 2);
-            assertThat(journal.steps()).isEqualTo(PLAN);
-            assertThat(journal.ending(0).orElseThrow().detail()).isEqualTo(ODD.repeat(30));
-        }
-    }
-
-    @Test
-    void textStaysTextInTheReport() throws Exception {
-        var report = new WalkReport(ODD, walk("c", 1), WalkReport.Result.FAILED, ODD, List.of());
-
-        assertThat(report.html()).doesNotContain("<script").contains("&lt;script&gt;; 100% é|");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"SERVICES, START_FAILED, b, false", "SERVICES, START_FAILED, c, true",
-            "SERVICES, REPLICA_UNFIT, b, true",
-        "SERVICES, RELEASE_DIFFERS, b, true", "PATCH, RELEASE_DIFFERS, b, false", "PATCH, SERVICE_BANNED, b, false",
-        "PATCH, WALK_UNFINISHED, b, false", "CRASH, SERVICE_RECOVERED, b, true", "SERVICES, NO_FAILOVER, b, true"})
-    void onlyWarningsThatTheWalkCausesOrEndsAreIgnored(WalkRequest.Mode mode, ProblemKind kind, String node,
-            boolean stops) {
-        var journal = Journal.of(values, REQUEST, List.of(new WalkStep(Kind.MOVE, "b", "service:web")), 1);
-
-        assertThat(new Wellness(Paths.ofSystem(), mode, journal).first(List.of(kind.ofService("service:web", node)))
-                .isPresent()).isEqualTo(stops);
-    }
-
-    @Test
-    void theOutageOfACrashCountsFromTheReset() {
-        var watch = new OutageWatch(Map.of("web", "a", "mail", "b"));
-        watch.lost("a", 1000);
-        watch.changed("web", "", 9000);
-        watch.changed("web", "b", 9500);
-
-        assertThat(watch.longestMs(20_000)).isEqualTo(8500);
-        assertThat(watch.arrival("mail")).isEmpty();
+        assertThat(String.join(", ", cluster.actions)).isEqualTo(actions);
+        assertThat(journal.drained()).isEmpty();
     }
 }

@@ -1,0 +1,15 @@
+package org.quorate.health;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.wire.internal.WalkNote;
+
+/** The problems that an open drill or patch is, and that it causes. */
+record WalkProblems(WalkNote walk) {
+    Stream<HealthProblem> all(List<ClusterStatus.Node> nodes) {
+        var open = ProblemKind.WALK_UNFINISHED.ofCluster(walk.command()).because(walk.progress());
+        return Stream.concat(Stream.of(open), nodes.stream()
+                .filter(node -> node.member() && node.maintenance() && node.name().equals(walk.drained()))
+                .map(node -> ProblemKind.MAINTENANCE.ofNode(node.name()).advised(Remedy.AWAIT_WALK, walk.command())));
+    }
+}

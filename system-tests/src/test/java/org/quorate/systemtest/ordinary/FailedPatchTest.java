@@ -1,0 +1,120 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.ordinary.Upkeep.sh;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Patches that go wrong. A node's file /etc/broken makes the service's start fail there, and /etc/dying its run. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-walks")
+class FailedPatchTest extends OnDrilledCluster {
+    FailedPatchTest() {
+        super(Layout.THREE, "failed-patch");
+    }
+
+    @BeforeAll
+    void plantFaults() {
+        cluster.nodes().forEach(node -> sh(node, """
+                sed -i '1a [ $1 != start ] || [ ! -e /etc/broken ] || { echo "it is broken" >&2; exit 1; }\\
+                [ $1 != start ] || [ ! -e /etc/dying ] || setsid -f sh -c "sleep 4; /etc/init.d/job stop" <&- >&- 2>&-
+                ' /etc/init.d/job"""));
+    }
+
+    @AfterEach
+    void repair() {
+        cluster.nodes().forEach(node -> sh(node, "rm -f /etc/broken /etc/dying"));
+    }
+
+    @Test
+    void aPatchThatBreaksTheServiceIsFoundOnTheFirstNode() {
+        try (var meter = new OutageMeter(cluster.service())) {
+            String report = quorate(1, 1, "node patch --force -- ': > /etc/broken'");
+
+            assertThat(report).contains("try services on node2, has failed", "it is broken")
+                    .containsPattern("drain node3 +not taken");
+            meter.assertAgreesWith(report);
+        }
+        assertThat(owner()).isEqualTo(node(1));
+    }
+
+    @Test
+    void aDrainThatStrandsTheServiceIsTakenBackAtOnce() {
+        List.of(2, 3).forEach(number -> sh(node(number), ": > /etc/broken"));
+        try (var meter = new OutageMeter(cluster.service())) {
+            // The kit gives up after ten minutes.
+            String report = quorate(1, 1, "node patch --node node1 --timeout 1h --force -- true");
+
+            assertThat(report).contains("drain node1, has failed").containsPattern("shop .* runs on node1");
+            meter.assertAgreesWith(report);
+        }
+    }
+
+    @Test
+    void aServiceThatDiesAfterAFewSecondsIsNotProven() {
+        sh(node(2), ": > /etc/dying");
+
+        assertThat(quorate(1, 1, "drill --node node2 --hold 6 --force")).contains("run shop on node2, has failed");
+
+        assertThat(owner()).isEqualTo(node(1));
+        assertThat(node(1).run("quorate", "check", "-v", "-t", "20").out()).contains("node2 has not run shop");
+    }
+
+    @Test
+    void aColleagueIsWarnedAndANodeWhoseCommandFailsStaysDrained() {
+        sh(node(1), """
+                setsid quorate node patch --node node3 --force -- \\
+                    'touch /run/began; until [ -e /run/go ]; do sleep 0.1; done; exit 3' > /tmp/walk 2>&1 < /dev/null &
+                """);
+        cluster.await("the command runs", () -> NodeFiles.exists(node(3), "run/began"));
+
+        assertThat(sh(node(2), "quorate status")).contains("drained by quorate node patch")
+                .doesNotContain("quorate node resume");
+        for (String words : List.of("node resume node3", "node drain node3", "service move shop node2")) {
+            assertThat(quorate(2, 4, words)).contains("it crosses 'quorate node patch");
+        }
+        sh(node(3), "touch /run/go");
+
+        cluster.await("the patch ends",
+                () -> NodeFiles.text(node(1), "tmp/walk").contains("quorate node resume node3"));
+        assertThat(sh(node(2), "quorate status")).contains("node3 is drained");
+        sh(node(3), "rm /run/go /run/began; quorate node resume node3");
+    }
+
+    @Test
+    void theDrainOfAColleagueIsNotLifted() {
+        assertThat(quorate(1, 0, "node patch --node node3 --force -- quorate node drain node3"))
+                .contains("somebody else has drained node3");
+
+        assertThat(sh(node(1), "quorate status")).contains("node3 is drained");
+        sh(node(1), "quorate node resume node3");
+    }
+
+    @Test
+    void aRefusedRebootShowsItsError() {
+        sh(node(3), "cp /usr/sbin/reboot /var/reboot; sed -i '1a echo not over ssh >&2; exit 1' /usr/sbin/reboot");
+        try {
+            assertThat(quorate(1, 1, "node patch --node node3 --reboot --timeout 1h --force"))
+                    .contains("not over ssh", "node3 stays drained");
+        } finally {
+            sh(node(3), "cp /var/reboot /usr/sbin/reboot; quorate node resume node3");
+        }
+    }
+
+    @Test
+    void aRebootThatTheCommandHasScheduledIsAwaited() {
+        int boots = cluster.boots().get(node(3));
+
+        // As shutdown -r does under sysvinit.
+        assertThat(quorate(1, 0, "node patch --node node3 --force -- "
+                + "': > /run/shutdown.pid; setsid -f sh -c \"sleep 5; reboot\" <&- >&- 2>&-'"))
+                .contains("the command has rebooted the node");
+
+        assertThat(cluster.boots().get(node(3))).isEqualTo(boots + 1);
+    }
+}

@@ -1,0 +1,69 @@
+package org.quorate.tools.admin.change;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.system.Paths;
+import org.quorate.walk.WalkStore;
+import org.quorate.wire.internal.WalkNote;
+
+/** The objection to a change that crosses an open drill or patch, and the ownership of that walk's drain. */
+public record OpenWalk(Paths paths) {
+    /** The variable that holds the walk's id while its command runs. What that command does is part of the walk. */
+    public static final String VARIABLE = "QUORATE_WALK";
+    /** The walk's id, and the nodes that somebody else has drained meanwhile. */
+    public static final String ADOPTED = WalkNote.ATTRIBUTE + "-adopted";
+
+    private static final List<String> REPAIRS = Stream.of("start", "resume", "accept", "fence confirm", "service clear",
+            "service overrule", "service resume", "service start", "service unlock").map("quorate "::concat).toList();
+
+    private WalkStore.Values values() {
+        return WalkStore.Values.of(paths);
+    }
+
+    /** Without an answer from rgmanager, the change itself says what is missing. */
+    private Optional<WalkNote> note() {
+        try {
+            return new WalkStore(values()).note();
+        } catch (IOException silent) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Objects to a change by this command. A repair that interrupts no service goes through, so that a walk that waits
+     * for it can go on. A drain counts even if the node is drained already.
+     */
+    PlannedChange objectTo(PlannedChange change, String command) {
+        return (crosses(change, command) ? note() : Optional.<WalkNote>empty())
+                .filter(walk -> !Long.toString(walk.id()).equals(System.getenv(VARIABLE)))
+                .map(walk -> change.with(change.effect().risking("it crosses 'quorate " + walk.command() + "' ("
+                        + walk.progress() + "); wait for its end, or run 'quorate drill --abort'"))).orElse(change);
+    }
+
+    static boolean crosses(PlannedChange change, String command) {
+        return command.equals("quorate node drain") || change.changes() && (!REPAIRS.contains(command)
+                || change.effect().services().stream().anyMatch(Effect.Service::interrupted));
+    }
+
+    /** Notes that the caller has drained a node, so that no open walk lifts that, or has resumed it. */
+    public void adopt(String node, boolean drained) throws IOException {
+        var walk = note();
+        if (walk.isPresent() && isAdopted(node) != drained) {
+            String id = Long.toString(walk.get().id());
+            var earlier = List.of(values().read("", ADOPTED).split(" "));
+            var others = earlier.stream().skip(1).filter(one -> earlier.getFirst().equals(id) && !one.equals(node));
+            values().write("", ADOPTED, Stream.of(Stream.of(id), others, Stream.of(node).filter(_ -> drained))
+                    .flatMap(some -> some).collect(Collectors.joining(" ")));
+        }
+    }
+
+    /** Whether somebody else has drained this node during the open walk. */
+    public boolean isAdopted(String node) throws IOException {
+        var words = List.of(values().read("", ADOPTED).split(" "));
+        return words.lastIndexOf(node) > 0
+                && note().filter(walk -> words.getFirst().equals(Long.toString(walk.id()))).isPresent();
+    }
+}

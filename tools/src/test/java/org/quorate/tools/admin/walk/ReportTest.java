@@ -1,0 +1,84 @@
+package org.quorate.tools.admin.walk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.walk.Journal;
+import org.quorate.walk.Journal.Outcome;
+import org.quorate.walk.Outage;
+import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkReport;
+import org.quorate.walk.WalkStep;
+import org.quorate.walk.WalkStep.Kind;
+
+/** The outages of a walk, and the forms of its report. */
+class ReportTest {
+    private static final String WEB = "service:web";
+
+    private final Journal journal = Journal.of("node patch", "", List.of(new WalkStep(Kind.DRAIN, "a"),
+            new WalkStep(Kind.RESUME, "a")), 0);
+    private final OutageWatch watch = new OutageWatch(journal);
+
+    @Test
+    void anOutageThatCrossesTheEndOfAStepCountsWhole() {
+        watch.changed(WEB, "a", 0);
+        journal.begin(0, "", 1000);
+        watch.changed(WEB, "", 2000);
+        journal.end(0, Outcome.FAILED, "no start", 2300);
+        journal.begin(1, "", 30_000);
+        journal.end(1, Outcome.PASSED, "", 30_500);
+        watch.changed(WEB, "a", 31_000);
+        journal.close(60_000);
+
+        var report = WalkReport.of(Journal.parse("node patch", journal.text()), 99_000);
+
+        assertThat(report.steps()).map(WalkReport.Step::outageMs).containsExactly(29_000L, 29_000L);
+        assertThat(new ReportText(report).text().strip())
+                .matches("(?s)Service .*\nweb +29.0 s +1 +29.0 s +runs on a\n.*")
+                .containsPattern("\nweb +\\.{2}#{29}\\.{29}\n").containsPattern("\na +\\.!\\.{28}d\\.{29}\n")
+                .containsSubsequence("step 1 begins: drain a", "web stops on a", "web runs on a");
+    }
+
+    @Test
+    void aServiceThatHasNotComeBackIsSaidToBeDown() {
+        watch.changed(WEB, "a", 0);
+        watch.changed(WEB, "", 2000);
+        journal.close(5000);
+
+        assertThat(new ReportText(WalkReport.of(journal, 99_000)).text()).containsPattern("web +3.0 s .* still down");
+    }
+
+    @Test
+    void theOutageOfACrashCountsFromTheReset() {
+        watch.changed(WEB, "a", 0);
+        watch.changed("service:mail", "b", 0);
+        watch.reset("a", 1000);
+        watch.changed(WEB, "", 9000);
+        watch.changed(WEB, "b", 9500);
+
+        assertThat(journal.outages(20_000)).containsExactly(new Outage(WEB, "a", "b", 1000, 9500));
+    }
+
+    @Test
+    void aResetThatHasHitNothingMakesNoOutage() {
+        watch.changed(WEB, "a", 0);
+        watch.reset("a", 1000);
+        watch.stepEnded();
+        watch.changed(WEB, "", 9000);
+        watch.changed(WEB, "b", 9500);
+
+        assertThat(journal.outages(20_000)).containsExactly(new Outage(WEB, "a", "b", 9000, 9500));
+    }
+
+    @Test
+    void textStaysTextInThePage() throws Exception {
+        var cluster = new ModelCluster();
+        cluster.failing = "try services on a";
+        cluster.order(WalkMode.PATCH);
+        var ended = cluster.drive("d", false);
+
+        assertThat(new ReportPage(WalkReport.of(ended, 0)).html("\"><script>", Conclusion.of(ended)))
+                .doesNotContain("<script").contains("&lt;script&gt;; 100% é|", "class=\"chart\"", "(UTC");
+    }
+}
