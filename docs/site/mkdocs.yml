@@ -146,6 +146,7 @@ nav:
           - dev/daemon-shell.md
           - dev/epochs.md
           - dev/files.md
+          - dev/events.md
           - dev/daemon-rules.md
           - dev/protocol.md
           - dev/prediction.md

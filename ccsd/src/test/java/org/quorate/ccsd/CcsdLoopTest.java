@@ -33,6 +33,7 @@ import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.event.ClusterEvent;
+import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.HistoryEvent;
@@ -138,8 +139,8 @@ class CcsdLoopTest {
         }
         await().atMost(LIMIT).untilAsserted(() -> assertThat(reader.since(0, LIMIT).events()).map(HistoryEvent::nodes)
                 .containsExactly(List.of("n3"), List.of("n1", "n2", "n3")));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(new EventFiles(root(2)).tail(Series.CLUSTER, 4096)
-                .events()).map(Recorded::event).contains(order));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(EventBytes.read(new EventFiles(root(2))
+                .tail(Series.CLUSTER, 4096).events())).map(Recorded::event).contains(order));
 
         for (int part = 0; part < 3; part++) {
             running.removeLast().close();

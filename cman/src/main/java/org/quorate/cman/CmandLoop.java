@@ -194,8 +194,8 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.LeaveView() -> group.leaveView();
             case MembershipEffect.TellSubscribers(var event, var line) -> {
                 log(line);
-                record.told(event);
                 told.thenForEach(subscribers, client -> tellClient(client, event));
+                record.told(event);
             }
             case MembershipEffect.TellClient(var client, var event) -> told.then(() -> tellClient(client, event));
             case MembershipEffect.Reply(var client, var request, var reply) ->

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
@@ -42,18 +42,42 @@ public final class EventBytes {
     /** All entries that can be read, in their order. */
     public static List<Recorded> read(byte[] bytes) {
         var all = new ArrayList<Recorded>();
-        read(bytes, all::add);
+        scan(bytes, (entry, _) -> parse(entry).ifPresent(all::add));
         return all;
     }
 
-    /** The same one by one, for a reader that keeps few of them. */
-    public static void read(byte[] bytes, Consumer<Recorded> each) {
+    /**
+     * Some entries of a byte string.
+     *
+     * @param firstMillis the time at which the whole string begins; 0 if it has no entry that tells that
+     */
+    public record Selection(byte[] bytes, long firstMillis) {}
+
+    /** Selects the entries from a time on. It does not decode their events, and so needs little memory. */
+    public static Selection since(byte[] bytes, long sinceMillis) {
+        var kept = new ByteArrayOutputStream();
+        var first = new ArrayList<Long>(1);
+        scan(bytes, (entry, whole) -> {
+            // What a node finds after a boot is dated back, perhaps to a time without a record.
+            if (first.isEmpty() && !EventKinds.typeOf(entry.kind()).equals(Optional.of(ClusterEvent.Noticed.class))) {
+                first.add(entry.at());
+            }
+            if (entry.at() >= sinceMillis) {
+                kept.write(bytes, whole.position(), whole.remaining());
+            }
+        });
+        return new Selection(kept.toByteArray(), first.isEmpty() ? 0 : first.getFirst());
+    }
+
+    /** Gives each intact entry, with its place in the bytes. */
+    private static void scan(byte[] bytes, BiConsumer<Entry, ByteBuffer> each) {
         var buffer = ByteBuffer.wrap(bytes);
         int at = 0;
         while (at + HEADER_BYTES <= bytes.length) {
             var payload = payloadAt(buffer, at);
-            payload.flatMap(EventBytes::parse).ifPresent(each);
-            at += payload.map(found -> HEADER_BYTES + found.length).orElse(1);
+            var whole = ByteBuffer.wrap(bytes, at, payload.map(found -> HEADER_BYTES + found.length).orElse(1));
+            at += whole.remaining();
+            payload.flatMap(found -> decode(found, Entry.class)).ifPresent(entry -> each.accept(entry, whole));
         }
     }
 
@@ -67,12 +91,14 @@ public final class EventBytes {
                 .filter(payload -> checksum(payload) == buffer.getInt(at + 2 * Integer.BYTES));
     }
 
-    private static Optional<Recorded> parse(byte[] payload) {
+    private static Optional<Recorded> parse(Entry entry) {
+        return EventKinds.typeOf(entry.kind()).flatMap(type -> decode(entry.event(), type))
+                .map(event -> new Recorded(entry.node(), entry.at(), event));
+    }
+
+    private static <T> Optional<T> decode(byte[] cbor, Class<T> type) {
         try {
-            var entry = Cbor.read(payload, Entry.class);
-            var type = EventKinds.typeOf(entry.kind());
-            return type.isEmpty() ? Optional.empty()
-                    : Optional.of(new Recorded(entry.node(), entry.at(), Cbor.read(entry.event(), type.get())));
+            return Optional.of(Cbor.read(cbor, type));
         } catch (MalformedFrameException ofLaterRelease) {
             return Optional.empty();
         }

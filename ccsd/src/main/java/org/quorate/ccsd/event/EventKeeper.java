@@ -68,5 +68,6 @@ public final class EventKeeper implements Closeable {
     public void close() {
         watcher.interrupt();
         scribe.close();
+        spool.removeIfEmpty();
     }
 }

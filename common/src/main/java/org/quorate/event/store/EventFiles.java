@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +38,7 @@ public record EventFiles(Path folder) {
      *
      * @param cut whether there may have been earlier ones
      */
-    public record Tail(List<Recorded> events, boolean cut) {}
+    public record Tail(byte[] events, boolean cut) {}
 
     /** Appends events. They outlast a loss of power only after {@link #sync}. */
     public void append(Collection<Recorded> events) throws IOException {
@@ -97,8 +96,7 @@ public record EventFiles(Path folder) {
         // The newer file first: if it becomes the older one meanwhile, its events come twice and none is missed.
         byte[] newer = end(newer(series), mostBytes);
         byte[] older = end(older(series), mostBytes - newer.length);
-        var events = new ArrayList<>(EventBytes.read(older));
-        EventBytes.read(newer, events::add);
+        byte[] events = ByteBuffer.allocate(older.length + newer.length).put(older).put(newer).array();
         return new Tail(events, newer.length == mostBytes || Files.exists(older(series)));
     }
 

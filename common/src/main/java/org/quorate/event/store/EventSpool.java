@@ -14,8 +14,8 @@ import org.quorate.event.Recorded;
 import org.quorate.system.Paths;
 
 /**
- * The events that are not on the disk yet, as one file for each batch. Any process of root may add one. While ccsd or
- * the disk takes none, the oldest batches give way.
+ * The events that are not on the disk yet, as one file for each batch. Any process of root may add one, and it
+ * outlasts all daemons. While ccsd or the disk takes none, the oldest batches give way.
  */
 public record EventSpool(Path folder) {
     /** The most batches of each series. Each takes at least a page of memory. */
@@ -24,7 +24,7 @@ public record EventSpool(Path folder) {
     static final int MOST_BYTES = 1024 * 1024;
 
     public EventSpool(Paths paths) {
-        this(paths.runFolder().resolve("events"));
+        this(paths.at("/run/quorate-events"));
     }
 
     /** Creates the folder, for root alone, unless it exists. */
@@ -34,6 +34,11 @@ public record EventSpool(Path folder) {
             Files.createDirectories(folder,
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
+    }
+
+    /** Removes the folder, unless events wait in it. */
+    public void removeIfEmpty() {
+        var _ = folder.toFile().delete();
     }
 
     /** Adds events. A reader sees each batch whole or not at all. */

@@ -1,5 +1,6 @@
 package org.quorate.event.store;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.system.Paths;
@@ -56,14 +58,18 @@ public final class OwnRecord {
         } catch (TimeoutException | RejectedExecutionException hung) {
             problem = "the disk of its record does not answer";
         }
-        var all = new ArrayList<Recorded>();
-        tails.forEach(tail -> all.addAll(tail.events()));
-        all.addAll(spooled);
-        long from = tails.stream().filter(tail -> tail.cut() && !tail.events().isEmpty())
-                .mapToLong(tail -> tail.events().getFirst().atMillis()).max()
-                .orElseGet(() -> all.stream().mapToLong(Recorded::atMillis).min().orElse(0));
-        return new NodeEvents(self, problem, 0, from,
-                EventBytes.of(all.stream().filter(one -> one.atMillis() >= sinceMillis).toList()));
+        var events = new ByteArrayOutputStream();
+        long first = Long.MAX_VALUE;
+        long cutAt = 0;
+        for (var tail : Stream.concat(tails.stream(), Stream.of(new EventFiles.Tail(EventBytes.of(spooled), false)))
+                .toList()) {
+            var selected = EventBytes.since(tail.events(), sinceMillis);
+            events.writeBytes(selected.bytes());
+            first = selected.firstMillis() == 0 ? first : Math.min(first, selected.firstMillis());
+            cutAt = tail.cut() ? Math.max(cutAt, selected.firstMillis()) : cutAt;
+        }
+        return new NodeEvents(self, problem, 0, first == Long.MAX_VALUE ? 0 : Math.max(first, cutAt),
+                events.toByteArray());
     }
 
     private List<EventFiles.Tail> tails(int mostBytes, Duration limit) throws IOException, TimeoutException {

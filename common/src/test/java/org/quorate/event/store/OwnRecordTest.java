@@ -16,6 +16,7 @@ import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
+import org.quorate.event.Trace;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.NodeEvents;
 
@@ -39,7 +40,8 @@ class OwnRecordTest {
 
     @Test
     void hasTheEventsOfTheDiskAndOfTheSpool() throws IOException {
-        new EventFiles(paths()).append(List.of(new Recorded("n1", 5, step(1)), new Recorded("n3", 9, step(2))));
+        new EventFiles(paths()).append(List.of(new Recorded("n1", 1, ClusterEvent.Noticed.of(Trace.BOOTED, "")),
+                new Recorded("n1", 5, step(1)), new Recorded("n3", 9, step(2))));
         new EventRecorder(paths()).recordNow(LOSS);
 
         assertThat(EventBytes.read(read(6).events())).map(one -> List.of(one.node(), one.event()))

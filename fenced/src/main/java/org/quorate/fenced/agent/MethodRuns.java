@@ -112,10 +112,10 @@ public final class MethodRuns implements Closeable {
                     pending.forget(what.victim());
                 }
                 outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
+                then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
                 if (outcome.success() || what.weight() != Weight.DEBUG) {
                     record.accept(run.event(what.level(), method.get().name(), outcome, false));
                 }
-                then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
                 if (outcome.success() && !outcome.leftOff()) {
                     run.took(false).filter(_ -> timed).ifPresent(took -> then.accept(new FenceEvent.MethodTimed(
                             new MethodTime(what.victim().name(), method.get().fingerprint(), took.toMillis()))));

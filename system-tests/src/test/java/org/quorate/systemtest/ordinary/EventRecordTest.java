@@ -87,7 +87,7 @@ class EventRecordTest extends OneCluster {
                         "shop was down for", "node3 is left out in part: the disk of its record does not answer"));
             }
             assertThat(sh(node(2), "cat /var/log/cluster/ccsd.log")).containsOnlyOnce("cannot store events");
-            sh(node(3), "/etc/init.d/rgmanager restart");
+            sh(node(3), "/etc/init.d/ccsd restart; /etc/init.d/rgmanager restart");
         } finally {
             sh(node(3), "kill -CONT $(cat /run/hung.pid)");
         }

@@ -50,6 +50,8 @@ interface WhatIfCases extends Cases {
                     assertThat(one.path("owner").path("name").asText("")).as(one.toString())
                             .isIn(nodes.isEmpty() ? List.of("") : nodes);
                 }));
+        assertThat(trio().at(3, "quorate", "history").out()).containsSubsequence("order to move db to amcluster2",
+                "Update of cluster.conf", "  amcluster2 was lost\n", "amcluster2 is fenced", "parts was down for");
         trio().blade(2).powerOn();
         trio().settle();
     }

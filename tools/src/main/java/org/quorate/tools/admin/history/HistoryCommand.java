@@ -30,8 +30,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "history", description = "Tell what has happened in the cluster, incident by incident.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final int INCOMPLETE = 3;
-    /** The daemons log their start before they record anything. */
-    private static final long LEAD_MS = 60_000;
     private static final long SKEW_MS = 1000;
 
     @Spec
@@ -62,7 +60,7 @@ public final class HistoryCommand implements Callable<Integer> {
             Names.ofActive(paths).nodes().forEach(node -> logsUntil.put(node, Long.MAX_VALUE));
         }
         boolean beforeRecord = !history.sources().isEmpty()
-                && LogProbe.hasEntries(paths, sinceMs, history.sources().getFirst().fromMillis() - LEAD_MS);
+                && LogProbe.hasEntries(paths, sinceMs, history.sources().getFirst().fromMillis());
         boolean complete = true;
         for (var source : history.sources()) {
             if (source.problem().equals(NodeEvents.NO_RECORD)) {

@@ -40,6 +40,8 @@ public final class LogProbe implements Callable<Integer> {
     static final String CLOCK = "clock ";
     static final String CUT = "cut";
     private static final Duration DISK_LIMIT = Duration.ofSeconds(5);
+    /** These start after cmand, with whose start the record of a new node begins. */
+    private static final List<String> LATER_DAEMONS = List.of("fenced", "rgmanager");
     private static final List<String> DAEMONS = List.of("ccsd", "cmand", "qdiskd", "dlmd", "fenced", "rgmanager");
 
     @Parameters(paramLabel = "SINCE_MS")
@@ -95,8 +97,8 @@ public final class LogProbe implements Callable<Integer> {
             for (Path file : untilMs > sinceMs ? files(paths, sinceMs) : List.<Path>of()) {
                 try (var lines = open(file)) {
                     if (lines.lines().flatMap(line -> LogEntry.ofLogged(line, ZoneId.systemDefault()).stream())
-                            .dropWhile(entry -> entry.atMs() < sinceMs).findFirst()
-                            .filter(entry -> entry.atMs() < untilMs && !entry.daemon().equals("ccsd")).isPresent()) {
+                            .filter(entry -> entry.atMs() >= sinceMs && LATER_DAEMONS.contains(entry.daemon()))
+                            .findFirst().filter(entry -> entry.atMs() < untilMs).isPresent()) {
                         return true;
                     }
                 }
