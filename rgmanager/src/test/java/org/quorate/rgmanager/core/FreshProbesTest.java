@@ -113,6 +113,21 @@ class FreshProbesTest {
         assertThat(cluster.starts()).as(cluster::story).noneMatch(start -> start.contains("script:app"));
     }
 
+    @Test
+    void aProgramThatOutlivesAStopWhichAnAdministratorVouchedForIsFound() {
+        boot(service(APP));
+        world.exitCodes.put("stop script:app on 1", 1);
+        world.exitCodes.put("status script:app on 1", 0);
+        cluster.act(DISABLE, "a", 0);
+        cluster.ask(new RgRequest.Act(DISABLE, A, 0, true));
+        cluster.pass(10);
+        assertThat(cluster.sightings()).containsExactly("PART on 1");
+
+        cluster.act(ENABLE, "a", 2);
+
+        assertThat(owner()).as(cluster::story).isNotEqualTo(2);
+    }
+
     /** The new manager has never seen the script fail, and the pair has no other standby to show that it can. */
     @Test
     void aRestartInAPairLooksAgainAtACopyThatANewManagerCannotJudge() {

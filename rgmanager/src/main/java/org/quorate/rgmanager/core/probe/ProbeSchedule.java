@@ -95,11 +95,16 @@ final class ProbeSchedule {
         if (before.holder() == context.self()) {
             noteRun(service);
         }
-        if (leftHere && standing(service).isPresent()) {
+        // After a failed stop, a check that passes has most likely found the program, so it must not be calibrated.
+        if (leftHere && (standing(service).isPresent() || hasFailedToStop(record.name()))) {
             prober.probe(service, ProbePurpose.SURVEY);
         } else if (service.equals(record.name())) {
             follow(before, record, leftHere);
         }
+    }
+
+    private boolean hasFailedToStop(ServiceName service) {
+        return workers.find(service).filter(Worker::hasFailedToStop).isPresent();
     }
 
     private void follow(ServiceRecord before, ServiceRecord record, boolean leftHere) {

@@ -49,6 +49,8 @@ final class StepRunner {
     private ServiceRequest request = ServiceRequest.STATUS;
     /** Whether resources were to start and could not, since the last {@link #takeSkippedStart}. */
     private boolean skippedStart;
+    /** Whether the agents failed the last time that a job had them stop the service. */
+    private boolean stopFailed;
     /** The reason recorded with the job's writes and calls; a Because step replaces it. */
     private String cause = "";
     /** Whether the job is a stop for a change of configuration. */
@@ -96,6 +98,10 @@ final class StepRunner {
 
     String cause() {
         return cause;
+    }
+
+    boolean hasFailedToStop() {
+        return stopFailed;
     }
 
     boolean isFree() {
@@ -168,8 +174,8 @@ final class StepRunner {
             }
             case RequestStep.Write write -> write(write);
             case RequestStep.Operate(var operation, var then) -> operate(operation, result -> {
-                if (operation == Operation.STOP && !result.failure()) {
-                    tree.vacated();
+                if (operation == Operation.STOP) {
+                    stopped(result);
                 }
                 return then.apply(result);
             });
@@ -225,6 +231,13 @@ final class StepRunner {
                     new RefusalReasons(service, context).notFenced(owner));
         }
         return Optional.empty();
+    }
+
+    private void stopped(RequestStep.Outcome result) {
+        stopFailed = result.failure();
+        if (!stopFailed) {
+            tree.vacated();
+        }
     }
 
     private Optional<RequestStep> write(RequestStep.Write write) {

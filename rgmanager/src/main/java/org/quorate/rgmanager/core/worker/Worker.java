@@ -164,6 +164,11 @@ public final class Worker {
         return queue.current().filter(job -> job.request() == RESTART).isPresent();
     }
 
+    /** Whether the service's last stop on this node has failed, whatever its record says since. */
+    public boolean hasFailedToStop() {
+        return runner.hasFailedToStop();
+    }
+
     /** Whether it does or will do anything but a routine check. */
     public boolean hasRequests() {
         return isBusy() || queue.hasWaiting(job -> job.request() != STATUS);
