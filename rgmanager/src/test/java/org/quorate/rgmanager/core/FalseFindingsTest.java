@@ -281,6 +281,42 @@ class FalseFindingsTest {
         assertThat(cluster.starts()).contains("script:app");
     }
 
+    /** The slow probe looks before the other service starts, and its answer comes afterwards. */
+    @Test
+    void aFailureFromBeforeAnotherServicesStartDoesNotVouchForALaterSuccess() {
+        boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
+        world.durations.put("status script:app on 3", Duration.ofSeconds(8));
+        world.order(world.node(1), new ServiceOrder.Probe(List.of(), false));
+        cluster.pass(1);
+        world.ask(world.node(1), new RgRequest.Act(ENABLE, ServiceName.parse("b"), 3, false));
+        cluster.pass(8);
+        world.durations.clear();
+        world.exitCodes.put("status script:app on 3", 0);
+        cluster.probe();
+
+        assertThat(afterPowerCut()).isEqualTo(3);
+        assertThat(cluster.starts()).as(cluster::story).contains("script:app");
+    }
+
+    /** The node hears its own write only in the reports of the next epoch. */
+    @Test
+    void aStartThatEndsAsAnEpochChangesExplainsASuccessToo() {
+        boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");
+        world.durations.put("start script:b", Duration.ofSeconds(2));
+        world.ask(world.node(1), new RgRequest.Act(ENABLE, ServiceName.parse("b"), 3, false));
+        cluster.pass(1);
+        world.deafFor.put(3, write -> write.record().is(STARTED));
+        cluster.pass(2);
+        world.deafFor.clear();
+        world.exitCodes.put("status script:app on 3", 0);
+        world.crashManager(world.node(2));
+        cluster.pass(10);
+        cluster.probe();
+
+        assertThat(afterPowerCut()).isEqualTo(3);
+        assertThat(cluster.starts()).as(cluster::story).contains("script:app");
+    }
+
     @Test
     void aSuccessDuringAnotherServicesStartReplacesNoStart() {
         boot(service("all", APP) + "<service name='b' domain='third' autostart='0'><script name='b'/></service>");

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.quorate.api.rgmanager.RgReply;
@@ -83,6 +84,8 @@ public final class World {
     final SortedSet<Integer> ofLastRelease = new TreeSet<>();
     /** By node: until when its messages to the managers are held up. */
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
+    /** By node: the writes that it misses, as it does if its next epoch overtakes them. A new epoch must follow. */
+    final Map<Integer, Predicate<GroupMessage.Write>> deafFor = new TreeMap<>();
     /** What a migration answers instead of 0; the VM stays where it is then. */
     int migration;
     /** What an agent prints when it fails. */
@@ -312,6 +315,9 @@ public final class World {
         var told = new ServicesEvent.Told(epoch, from.id, message instanceof GroupMessage.Summary(var rest, var parts)
                 && ofLastRelease.contains(from.id) ? new GroupMessage.Summary(ofLastRelease(rest), parts) : message);
         for (Node to : membership.members()) {
+            if (message instanceof GroupMessage.Write write && deafFor.getOrDefault(to.id, _ -> false).test(write)) {
+                continue;
+            }
             to.lastMessage = time.afterTheLast(to.lastMessage);
             to.at(to.lastMessage, () -> {
                 if (to.epoch.number() < epoch) {

@@ -188,7 +188,7 @@ public final class EpochSync {
         concluded.forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         orders.agreed(complete).forEach(c -> conclude(complete, c.service(), c.what(), c.why()));
         reconciler.agreed(complete);
-        probes.agreed(complete);
+        probes.agreed(complete, before.values());
         records.remember();
         workers.each(Worker::agreed);
         peerCalls.onAgreed();

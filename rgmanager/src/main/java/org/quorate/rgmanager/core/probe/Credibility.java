@@ -33,7 +33,7 @@ final class Credibility {
     private final SortedSet<String> misleading = new TreeSet<>();
     /** The objects that may have run here under the cluster, and have not been found inactive here since. */
     private final SortedSet<String> unproven = new TreeSet<>();
-    /** By object, the value of {@link #starts} when it was last found inactive. */
+    /** By object, the value of {@link #starts} at the beginning of the last probe that found it inactive. */
     private final SortedMap<String, Long> inactiveAt = new TreeMap<>();
     /** The number of starts on this node that may have begun a program which another service's check finds too. */
     private long starts;
@@ -50,11 +50,13 @@ final class Credibility {
                 && precise.contains(reading.object()) ? reading.in(State.ERROR) : reading;
     }
 
-    void learn(Reading reading, ProbeScope scope) {
+    /** Takes a reading of a probe that began when {@link #starts()} was {@code startsBefore}. */
+    void learn(Reading reading, ProbeScope scope, long startsBefore) {
         String object = reading.object();
         boolean afterStop = stopped.remove(object) && scope.purpose() == ProbePurpose.CALIBRATION;
         if (reading.is(State.INACTIVE)) {
             learnInactive(reading, scope);
+            inactiveAt.put(object, startsBefore);
         } else if (reading.is(State.ACTIVE) && isInQuestion(reading.use()) && scope.purpose().calibrates()) {
             if (afterStop || scope.purpose() == ProbePurpose.CALIBRATION && !tells.containsKey(object)) {
                 tells.put(object, false);
@@ -86,7 +88,6 @@ final class Credibility {
         }
         tells.put(object, true);
         presumed.remove(object);
-        inactiveAt.put(object, starts);
         echoed.remove(object);
         misleading.remove(object);
         unproven.remove(object);
@@ -133,6 +134,10 @@ final class Credibility {
     /** A service with programs starts on this node. */
     void started() {
         starts++;
+    }
+
+    long starts() {
+        return starts;
     }
 
     boolean needsCalibration(TreeNode use) {

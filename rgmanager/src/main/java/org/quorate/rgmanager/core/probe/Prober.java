@@ -51,6 +51,8 @@ final class Prober {
         private final List<Reading> readings = new ArrayList<>();
         /** The version of the service's record when the probe last began. */
         private long version;
+        /** The value of {@link Credibility#starts()} when the probe last began. */
+        private long starts;
         /** Whether its call has been cancelled, so that it has no result. */
         private boolean abandoned;
 
@@ -162,6 +164,7 @@ final class Prober {
 
     private void begin(Run run) {
         run.version = context.records().version(run.scope.service());
+        run.starts = credibility.starts();
         run.readings.clear();
         run.left.addAll(resources(run.scope));
         next(run);
@@ -234,7 +237,7 @@ final class Prober {
         if (scope.purpose() == ProbePurpose.IDENTITY) {
             run.readings.forEach(identities::publish);
         } else {
-            run.readings.forEach(reading -> credibility.learn(reading, scope));
+            run.readings.forEach(reading -> credibility.learn(reading, scope, run.starts));
             conclude(new ProbeResult(scope, evidence));
         }
         makeWay(Probes.caller(scope.service()));

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
@@ -161,13 +162,21 @@ public final class Probes {
         cleaned.add(service);
     }
 
-    /** All managers have reported. */
-    public void agreed(ReportExchange complete) {
+    /**
+     * All managers have reported. A write that a new epoch has overtaken reaches this manager only by their reports.
+     *
+     * @param before this manager's records before the reports
+     */
+    public void agreed(ReportExchange complete, Collection<ServiceRecord> before) {
         rounds.agreed();
         sightings.agreed(complete);
         var newcomers = complete.newcomers(context.self());
         if (looks && (!hasAgreed || newcomers.contains(context.self()))) {
             schedule.joined(cleaned::contains);
+        }
+        if (hasAgreed) {
+            before.stream().filter(old -> !old.equals(context.record(old.name())))
+                    .forEach(old -> replaced(old, context.record(old.name())));
         }
         hasAgreed = true;
         cleaned.clear();
@@ -216,8 +225,12 @@ public final class Probes {
     public void written(ServiceRecord before, GroupMessage.Write write) {
         sightings.written(before, write);
         context.startProbes().written(before, write.record());
+        replaced(before, write.record());
+    }
+
+    private void replaced(ServiceRecord before, ServiceRecord record) {
         if (looks) {
-            written.add(() -> schedule.written(before, write.record()));
+            written.add(() -> schedule.written(before, record));
         }
     }
 
