@@ -81,11 +81,6 @@ record Flaw(Kind kind, String text) {
                         round.options.data() + " is a copy of the directory of " + owner));
     }
 
-    /** Whether the node has been no replica since it was the primary. */
-    static boolean wasPrimary(Round round) {
-        return round.isRecordsPrimary() || Watermark.of(round.view()).filter(Watermark::primary).isPresent();
-    }
-
     private static String place(long position, int timeline) {
         return lsn(position) + " on timeline " + timeline;
     }

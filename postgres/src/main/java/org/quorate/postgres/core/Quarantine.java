@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Watermark;
@@ -19,7 +20,7 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
         if (round.data().has(Data.Flag.CLONE_REQUEST) && round.hasLeader()) {
             return Optional.empty();
         }
-        boolean repairable = round.hasLeader() && !copy.isNamed() && !Flaw.wasPrimary(round);
+        boolean repairable = round.hasLeader() && !copy.isNamed() && !isPrimarysCopy(round);
         if (repairable && flaw.kind() == Flaw.Kind.REPLACED) {
             return Optional.empty();
         }
@@ -27,6 +28,16 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
             return Optional.of(repairs.begin(round, copy, Job.Kind.CLONE));
         }
         return Optional.of(hold(round, flaw));
+    }
+
+    /**
+     * Whether the copy has been no replica since its node was the primary. A replica gets a new watermark only once it
+     * has reached the record's timeline, so until then the mark shows that it is a backup or has followed a primary.
+     */
+    private static boolean isPrimarysCopy(Round round) {
+        var mark = round.data().mark().orElseThrow();
+        return round.isRecordsPrimary() || mark.phase() != Mark.Phase.RESTORED && Watermark.of(round.view())
+                .filter(had -> had.primary() && mark.generation() <= had.generation()).isPresent();
     }
 
     private Round hold(Round round, Flaw flaw) {
@@ -56,7 +67,7 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
         if (!round.hasLeader()) {
             return "'quorate postgres promote' makes it the database all the same, and loses the later commits";
         }
-        return Flaw.wasPrimary(round)
+        return isPrimarysCopy(round)
                 ? clone + "; to go back to it, stop the service and see 'quorate postgres promote'"
                 : "waiting for " + round.record().primary() + " to stop counting on this copy";
     }

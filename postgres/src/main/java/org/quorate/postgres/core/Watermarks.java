@@ -77,7 +77,8 @@ final class Watermarks {
 
     /** The watermark of a former primary would keep a backup or clone, which may be older, from following. */
     static Round forgetReplaced(Round round, Copy copy) {
-        return round.data().has(Data.Flag.BACKUP) && !copy.isNamed() && Flaw.wasPrimary(round)
+        boolean ofPrimary = Watermark.of(round.view()).filter(Watermark::primary).isPresent();
+        return ofPrimary && round.data().has(Data.Flag.BACKUP) && !copy.isNamed()
                 ? round.then(write(round, "")) : round;
     }
 

@@ -93,6 +93,28 @@ class PostgresSnapshotTest extends OnPostgresNodes {
         assertThat(a.rows()).isEqualTo("1 2");
     }
 
+    /** Its first server removes the backup's label, and the watermark is still that of the primary. */
+    @Test
+    void aBackupOnTheLastPrimaryFollowsTheNextAlsoAfterARestart() throws IOException {
+        create(2, "on").form();
+        a.asOwner("pg_basebackup -h $PWD -p " + Loopback.PORT + " -c fast -N -D saved");
+        a.sql("select pg_switch_wal()");
+        a.sql(MIGRATION);
+        stop(a, b);
+        putBack(a, "data");
+        start(a);
+        await().until(() -> !a.asOwner("ls data").lines().toList().contains("backup_label"));
+        a.succeeds("stop");
+
+        start(a, b);
+        assertThat(a.note()).matches(POSITIONS);
+        cluster.promote(b);
+
+        cluster.awaitSynchronous(a);
+        switchOver(b, a);
+        assertThat(a.rows()).isEqualTo("1");
+    }
+
     @Test
     void withoutAWatermarkTheMembersShowThatThePrimaryIsAnOldCopy() throws IOException {
         create(2, "on").form();
