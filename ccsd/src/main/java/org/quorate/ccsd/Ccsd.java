@@ -8,6 +8,7 @@ import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.VersionHistory;
+import org.quorate.ccsd.minutes.LastMinutes;
 import org.quorate.ccsd.peer.Discovery;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.host.LocalNode;
@@ -69,12 +70,14 @@ public final class Ccsd {
             throw new StartFailure(ExitStatus.FAILED, taken.getMessage());
         }
         var discovery = discovery();
+        var minutes = LastMinutes.begin(context.paths());
         start.behind().forEach(older -> Thread.ofVirtual().name("offer-" + older)
                 .start(() -> offer(start, older, peers)));
         return () -> {
             localServer.close();
             network.close();
             discovery.close();
+            minutes.close();
             loop.close();
         };
     }

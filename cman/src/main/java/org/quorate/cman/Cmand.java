@@ -36,6 +36,9 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
+import org.quorate.event.ClusterEvent.Noticed;
+import org.quorate.event.Trace;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
 import org.quorate.system.MemoryLock;
 import org.quorate.system.Paths;
@@ -79,9 +82,9 @@ public final class Cmand {
         }
         WatchdogDevice.cancelPendingReset(context.paths());
         var memory = CounterFile.begin(context.paths(), System.currentTimeMillis(),
-                why -> context.halt(ExitStatus.FAILED, why));
+                why -> diskFailed(context, why));
         var votes = new VotingFile(context.paths(), config.name(), node.name(),
-                why -> context.halt(ExitStatus.FAILED, why));
+                why -> diskFailed(context, why));
         var address = overrides.group().orElseGet(() -> config.cman().groupAddress(node.address()));
         int port = overrides.port().orElse(config.cman().multicast().port());
         var second = JGroupsGroup.secondLink(node.node().name(), port);
@@ -120,6 +123,7 @@ public final class Cmand {
         // Not before: loading classes takes seconds of processor time that others need more.
         MemoryLock.acquire();
         Priority.raise();
+        var evidence = group.collectEvidence(context.paths());
         connect(context, network, group, loop);
         rejoin.set();
         var server = ReadOnlyServer.openBoth(context.paths(), CmanProtocol.LOCAL,
@@ -127,6 +131,7 @@ public final class Cmand {
                 new StatusAccess());
         return () -> {
             rejoin.remove();
+            evidence.close();
             follower.close();
             peaks.close();
             altNames.close();
@@ -164,6 +169,11 @@ public final class Cmand {
                 context.halt(ExitStatus.FAILED, failed.getMessage());
             }
         });
+    }
+
+    private static void diskFailed(Context context, String why) {
+        new EventRecorder(context.paths()).recordNow(new Noticed(Trace.SYSTEM_DISK_FAILED, 0, true, List.of(), why));
+        context.halt(ExitStatus.FAILED, why);
     }
 
     private static ClusterConfig configuration(Paths paths) throws StartFailure {

@@ -71,6 +71,7 @@ final class CmandLoop implements Closeable {
     private VotingHistory records = VotingHistory.BLANK;
     private final EventRecorder recorder;
     private final MembershipRecord record;
+    private final DaemonTraces daemonTraces;
     private final OtherKeyWait otherKey = new OtherKeyWait();
     /** What keeps this node from joining at all, in words; empty when nothing does. */
     private volatile String obstacle = "";
@@ -91,6 +92,7 @@ final class CmandLoop implements Closeable {
             VotingFile votes, StateMark mark, RejoinMark rejoin, IntConsumer readConfiguration) {
         this.recorder = new EventRecorder(context.paths());
         this.record = new MembershipRecord(node, group::silentMillis, recorder::record);
+        this.daemonTraces = new DaemonTraces(recorder::record);
         this.context = context;
         this.core = core;
         this.summaries = new Summaries(group.self(), core);
@@ -189,7 +191,12 @@ final class CmandLoop implements Closeable {
                 group.close();
                 context.stop(ExitStatus.OK, why);
             }
-            case MembershipEffect.Multicast(var message) -> group.multicast(message);
+            case MembershipEffect.Multicast(var message) -> {
+                group.multicast(message);
+                if (message instanceof CmanMessage.Silences(var own)) {
+                    daemonTraces.announced(own);
+                }
+            }
             case MembershipEffect.SendTo(var peer, var message) -> group.sendTo(peer, message);
             case MembershipEffect.LeaveView() -> group.leaveView();
             case MembershipEffect.TellSubscribers(var event, var line) -> {

@@ -88,8 +88,12 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /** The recording node has connected to the ccsd of a member that had fallen silent. The time is that of the try. */
-    record HostProbed(String node, Answer answer) implements ClusterEvent {
+    /**
+     * The recording node has connected to the ccsd of a member that had fallen silent. The time is that of the try.
+     *
+     * @param silentMillis for how long the member had not been heard by then
+     */
+    record HostProbed(String node, Answer answer, long silentMillis) implements ClusterEvent {
         /** What came back. */
         public enum Answer {
             NONE,

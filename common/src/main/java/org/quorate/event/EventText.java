@@ -22,7 +22,7 @@ public final class EventText {
             case ClusterEvent.NodeLeft(var node, _) -> node + " left";
             case ClusterEvent.NodeLost(var node, _, _) -> node + " was lost";
             case NodeSuspected sign -> sign(sign);
-            case ClusterEvent.HostProbed(var node, var answer) -> switch (answer) {
+            case ClusterEvent.HostProbed(var node, var answer, _) -> switch (answer) {
                 case NONE -> node + " is silent, and its kernel does not answer";
                 case REFUSED -> node + " is silent, and refuses connections";
                 case KERNEL_ONLY -> node + " is silent; its kernel answers, but its programs do not";

@@ -9,6 +9,7 @@ import java.time.Duration;
 public final class Boot {
     private static final Path ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final Path FIRST_PROCESS = Path.of("/proc/1/stat");
 
     /** Among the fields of {@code /proc/PID/stat} that follow the name. */
     private static final int START_TIME = 19;
@@ -22,12 +23,18 @@ public final class Boot {
 
     /** The same with the start of the first process, so that it also differs for each boot of a container. */
     public static String ofUserSpace() throws IOException {
-        var file = Path.of("/proc/1/stat");
-        if (!Files.isReadable(file)) {
-            return id();
-        }
-        String first = Files.readString(file);
-        return id() + "/" + first.substring(first.lastIndexOf(')') + 2).split(" ", -1)[START_TIME];
+        return Files.isReadable(FIRST_PROCESS) ? id() + "/" + startTicks() : id();
+    }
+
+    /** The time since the start of the first process, or else of the kernel. */
+    public static Duration ageOfUserSpace() throws IOException {
+        return uptime().minusMillis(Files.isReadable(FIRST_PROCESS) ? 10 * startTicks() : 0);
+    }
+
+    /** In hundredths of a second. */
+    private static long startTicks() throws IOException {
+        String first = Files.readString(FIRST_PROCESS);
+        return Long.parseLong(first.substring(first.lastIndexOf(')') + 2).split(" ", -1)[START_TIME]);
     }
 
     /** The time since the boot, suspension included, in steps of 10 ms. */

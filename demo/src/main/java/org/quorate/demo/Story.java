@@ -12,8 +12,8 @@ import org.quorate.demo.site.Client;
 import org.quorate.demo.site.Site;
 
 /**
- * The demo's chapters: a node loses its power, a daemon dies, and an administrator moves the service back. Each step
- * waits for what a person could observe: an answer by HTTP, a command's output or a line of a log.
+ * The demo's chapters: a node loses its power, a daemon dies, and an administrator moves the service back and asks
+ * why. Each step waits for what a person could observe: an answer by HTTP, a command's output or a line of a log.
  */
 final class Story {
     private static final String SERVICE = "192.168.100.18";
@@ -39,6 +39,7 @@ final class Story {
             cutPower(client, first, second);
             killDaemon(client, first, second);
             moveBack(client, second, first);
+            askWhy(second, first);
             narrator.summary();
             return true;
         } catch (TimeoutException missing) {
@@ -123,6 +124,12 @@ final class Story {
         event(there.nanos(), "The service has stopped on " + from + ", and answers from " + to + ".");
         narrator.clientWaited(Duration.ofMillis(client.silenceMillis(there)));
         show(to, "clustat");
+    }
+
+    private void askWhy(Blade asked, Blade victim) {
+        begin("Why was " + victim + " rebooted?");
+        narrator.say("Nobody has told the cluster what was done to it. Any member answers from the nodes' records.");
+        show(asked, "quorate node why " + node(victim));
     }
 
     private void begin(String title) {

@@ -7,6 +7,12 @@ log() {
     timeout 1 logger -t cmand "$1"
 }
 
+# ccsd reads them after the boot, for "quorate node why".
+leave_last_words() (
+    umask 077
+    cd /var/lib/cluster && echo "1 $(date +%s)000 reset $1" > last-words && sync last-words .
+)
+
 # As the daemons do it: without waiting for any service or disk, and never from below another root.
 reboot_node() {
     if [ -n "$root$tree" ]; then
@@ -14,7 +20,7 @@ reboot_node() {
         exit 0
     fi
     # The line gets a second to be written, and no more: the other nodes may be counting.
-    log "rebooting this node: $1" &
+    { leave_last_words "$1" 8<&- 9<&- & log "rebooting this node: $1"; } &
     sleep 1
     { echo s > /proc/sysrq-trigger && echo b > /proc/sysrq-trigger; } || timeout 5 /sbin/reboot -fn ||
         log "cannot reboot; reboot this node manually"

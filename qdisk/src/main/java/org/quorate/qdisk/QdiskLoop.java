@@ -47,6 +47,7 @@ final class QdiskLoop implements Closeable {
     private final CoreLoop<QdiskEvent, QdiskEffect> loop;
     private final HeuristicRuns heuristics;
     private final StatusFile statusFile;
+    private final DiskTraces traces;
     private final Scheduling scheduling = new Scheduling();
     private final Executor diskThread = thread("disk");
     /** Reads cluster.conf and the interfaces, and ends the daemon, one thing at a time. */
@@ -67,6 +68,7 @@ final class QdiskLoop implements Closeable {
         loop = new CoreLoop<>(Qdiskd.NAME, this::decide, this::carryOut, Clock.MONOTONIC);
         heuristics = new HeuristicRuns(loop::tell);
         statusFile = new StatusFile(context.paths());
+        traces = new DiskTraces(context.paths());
         cman = CmanClient.connect(context.paths(), Qdiskd.NAME, this::told, this::cmanLost);
         peaks = PeakReports.open(context.paths(), Qdiskd.NAME);
     }
@@ -90,6 +92,7 @@ final class QdiskLoop implements Closeable {
         core.timeoutUsed().ifPresent(used -> peaks.accept(Margin.ofOne(
                 Timed.ofNode(MembershipLimits.kindOf(initial), nodeName), MembershipLimits.of(initial), used.toMillis(),
                 initial.timing().interval().toMillis(), System.currentTimeMillis())));
+        traces.follow(core.isDiskFailing(now));
         if (event instanceof QdiskEvent.IntervalPassed) {
             statusFile.write(core.report(now));
             if (initial.arbiter().isEmpty()) {
@@ -105,8 +108,12 @@ final class QdiskLoop implements Closeable {
             case QdiskEffect.RunHeuristic(var index, var heuristic) -> heuristics.start(index, heuristic);
             case QdiskEffect.Lease(var number, var lease) ->
                 cman.ask(lease, _ -> loop.tell(new QdiskEvent.LeaseAccepted(number)), this::stopIfRefused);
-            case QdiskEffect.AskCman(var request) ->
+            case QdiskEffect.AskCman(var request) -> {
+                if (request instanceof CmanRequest.Kill(var node, _)) {
+                    traces.evicted(node);
+                }
                 cman.ask(request, _ -> { }, refused -> LOG.debug("cmand: {}: {}", request, refused.getMessage()));
+            }
             case QdiskEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case QdiskEffect.Log(var line) -> LOG.info("{}", line);
             case QdiskEffect.Warn(var line) -> LOG.warn("{}", line);
@@ -173,6 +180,7 @@ final class QdiskLoop implements Closeable {
     private void reboot(String why) {
         ended.complete(true);
         LOG.error("rebooting: {}", why);
+        traces.resets(why);
         Logs.flush();
         Rebooter.of(context.paths(), !context.debug()).reboot(why);
         // Still running: end this node's membership instead, so that it stops its services and is fenced.

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -162,6 +163,18 @@ final class Heartbeats extends FailureDetection {
     boolean isQuiet(Address member) {
         var silence = silences.get(member);
         return silence != null && silence.isTold();
+    }
+
+    /** The members that are quiet, by name, with the lengths of their silences. */
+    Map<String, Long> quietMillis() {
+        var quiet = new TreeMap<String, Long>();
+        for (var member : view) {
+            var silence = silences.get(member);
+            if (silence != null && silence.isTold() && NameCache.get(member) instanceof String name) {
+                quiet.put(name, silence.millis());
+            }
+        }
+        return quiet;
     }
 
     /** Waits until a member should have been heard twice since a {@link System#nanoTime}; whether it has not been. */

@@ -1,5 +1,6 @@
 package org.quorate.cman.group;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import org.quorate.config.network.Transport;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Timed;
+import org.quorate.system.Paths;
 import org.quorate.wire.MalformedFrameException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,6 +79,7 @@ public final class JGroupsGroup implements GroupTransport {
     private final Map<Peer, Address> addresses = new ConcurrentHashMap<>();
     private final Peer self;
     private final ViewPause pause;
+    private volatile Optional<HeartbeatWitness> witness = Optional.empty();
     /** Whether the log has the first message that is not understood: one is enough. */
     private final AtomicBoolean toldOfUnknown = new AtomicBoolean();
 
@@ -172,8 +175,10 @@ public final class JGroupsGroup implements GroupTransport {
      * @throws IOException when the network cannot be used
      */
     public void connect(Consumer<MembershipEvent> eventQueue, Consumer<String> quiet) throws IOException {
-        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class)
-                .whenQuiet(member -> Optional.ofNullable(NameCache.get(member)).ifPresent(quiet));
+        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenQuiet(member -> {
+            Optional.ofNullable(NameCache.get(member)).ifPresent(quiet);
+            witness.ifPresent(one -> one.fellSilent(member));
+        });
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenLeft(this::leaveView);
         channel.setReceiver(new Receiver() {
             @Override
@@ -223,6 +228,12 @@ public final class JGroupsGroup implements GroupTransport {
     /** Follows the token timeout of a newer cluster.conf. A shorter one is in force once all members have it. */
     public void useToken(Duration token) {
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).useToken(token);
+    }
+
+    /** Begins to collect evidence about the heartbeats, until the result is closed. */
+    public Closeable collectEvidence(Paths paths) {
+        witness = Optional.of(new HeartbeatWitness(channel, settings.heartbeats().getName(), paths).start());
+        return witness.orElseThrow();
     }
 
     /** Follows the number of nodes of a newer cluster.conf. */

@@ -2,6 +2,7 @@ package org.quorate.cman.group;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.jgroups.Message;
@@ -22,6 +23,7 @@ final class StallGuard extends Protocol {
     private final LongSupplier nanos;
     /** When each thread began the delivery that it is in. */
     private final Map<Thread, Long> delivering = new ConcurrentHashMap<>();
+    private volatile OptionalLong lastBeat = OptionalLong.empty();
 
     static {
         ClassConfigurator.addProtocol(ID, StallGuard.class);
@@ -60,7 +62,18 @@ final class StallGuard extends Protocol {
 
     @Override
     public Object down(Message message) {
-        return message.getLength() >= Heartbeats.BEAT_BYTES && isStalled() ? null : down_prot.down(message);
+        if (message.getLength() >= Heartbeats.BEAT_BYTES && isStalled()) {
+            return null;
+        }
+        if (message.isFlagSet(Heartbeats.MARK) && message.isFlagSet(Message.Flag.OOB)) {
+            lastBeat = OptionalLong.of(nanos.getAsLong());
+        }
+        return down_prot.down(message);
+    }
+
+    /** When the last heartbeat has passed. */
+    OptionalLong lastBeat() {
+        return lastBeat;
     }
 
     private boolean isStalled() {

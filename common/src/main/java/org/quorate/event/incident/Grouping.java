@@ -29,6 +29,8 @@ final class Grouping {
     private static final long TOGETHER = Duration.ofSeconds(10).toMillis();
     /** After so long without an event, a walk or a recovery that has no recorded end is over. */
     private static final long ABANDONED = Duration.ofHours(1).toMillis();
+    /** The members record one epoch within this time. */
+    private static final long MOMENT = Duration.ofSeconds(2).toMillis();
     private static final long DAY = Duration.ofDays(1).toMillis();
 
     private final List<HistoryEvent> events;
@@ -79,7 +81,11 @@ final class Grouping {
     private Group place() {
         return switch (now.event()) {
             case ClusterEvent.NodeLost lost -> lost(lost);
-            case ClusterEvent.NodeJoined(var node, _) -> returned(List.of(node)).orElseGet(this::membership);
+            case ClusterEvent.NodeJoined(var node, _) -> returned(List.of(node))
+                    // The node itself may have recorded its quorum a moment earlier.
+                    .or(() -> Optional.ofNullable(losses.get(node))
+                            .filter(loss -> loss.subjects().contains(node) && isWithin(loss, MOMENT)))
+                    .orElseGet(this::membership);
             case ClusterEvent.QuorumChanged quorum -> returned(quorum.quorate() ? quorum.members() : List.of())
                     .or(this::ofMissingSeers).or(() -> latestLoss.filter(loss -> isWithin(loss, TOGETHER)))
                     .orElseGet(this::membership);
@@ -119,7 +125,9 @@ final class Grouping {
             if (earlier.event() instanceof ClusterEvent.NodeJoined(var joined, _) && joined.equals(node)) {
                 return;
             }
-            if (!group.is(Kind.NODE_LOST) && endangered(earlier).equals(Optional.of(node))) {
+            // A node that is cut off suspects the others, as they suspect it.
+            boolean own = earlier.event() instanceof ClusterEvent.NodeSuspected && earlier.nodes().contains(node);
+            if (!group.is(Kind.NODE_LOST) && (own || endangered(earlier).equals(Optional.of(node)))) {
                 groups.set(at, loss);
                 if (group.is(Kind.ORDER) && earlier.event() instanceof Ordered || group.is(Kind.SERVICE_FAILED)) {
                     Collections.replaceAll(groups, group, loss);

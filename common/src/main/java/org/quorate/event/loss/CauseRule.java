@@ -91,7 +91,7 @@ final class CauseRule {
     }
 
     private Optional<Basis> ownReset() {
-        if (missedSurvivorsBefore(facts.heardAt())) {
+        if (missedSurvivorsBefore(facts.heardAt() + facts.slack())) {
             return Optional.of(Basis.HEARD_NOBODY);
         }
         if (wentBy(Trace.RESET_FOR_STOP) || facts.own(GaveUp.class)
@@ -109,7 +109,8 @@ final class CauseRule {
 
     /** The machine ran during the silence. */
     private Optional<Basis> ranOn() {
-        if (covers(Trace.NO_HEARTBEATS)) {
+        // A short such trace may also be the first moment of a freeze, unless ccsd has answered later.
+        if (covers(Trace.NO_HEARTBEATS) || facts.has(Answer.CCSD) && lastsAtSuspicion(Trace.NO_HEARTBEATS)) {
             return Optional.of(lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED) ? Basis.SYSTEM_DISK : Basis.DAEMON_HUNG);
         }
         boolean deaf = missedSurvivors();
@@ -194,16 +195,20 @@ final class CauseRule {
 
     /** Whether a trouble with a length explains the silence: it began by then, and filled a good part of it. */
     private boolean covers(Trace trace) {
-        long until = facts.fellSilent() ? facts.heardAt() + facts.silence() / 3 : facts.suspectedAt();
+        long until = facts.fellSilent() ? facts.heardAt() + facts.silence() / 2 : facts.suspectedAt();
         return facts.noticed(trace).anyMatch(one -> began(one) <= facts.heardAt() + facts.slack()
                 && one.millis() >= until);
     }
 
     /** Whether a trouble had been noticed, and was not over, when the node was first suspected. */
     private boolean lastsAtSuspicion(Trace trace) {
-        var before = facts.noticed(trace).filter(one -> one.millis() <= facts.suspectedAt() + facts.slack()).toList();
-        return !before.isEmpty()
-                && (before.getLast().event().lasting() || before.getLast().millis() >= facts.suspectedAt());
+        return facts.noticed(trace).anyMatch(one -> one.millis() <= facts.suspectedAt() + facts.slack()
+                && !hasPassed(one));
+    }
+
+    private boolean hasPassed(At<Noticed> trouble) {
+        return facts.noticed(trouble.event().trace()).anyMatch(end -> !end.event().lasting()
+                && end.millis() >= trouble.millis() && end.millis() < facts.suspectedAt());
     }
 
     private static long began(At<Noticed> trouble) {
@@ -219,7 +224,7 @@ final class CauseRule {
         var timedOut = facts.own(NodeSuspected.class).filter(one -> one.event().sign() == Sign.SILENT
                 && facts.isSurvivor(one.event().node())).map(one -> new At<>(one.millis(), one.event().silentMillis()));
         var recalled = facts.noticed(Trace.NOT_HEARD).filter(one -> one.event().subjects().stream()
-                        .anyMatch(facts::isSurvivor) && (one.event().lasting() || one.millis() >= facts.suspectedAt()))
+                        .anyMatch(facts::isSurvivor) && !hasPassed(one))
                 .map(one -> new At<>(one.millis(), one.event().amount()));
         // A deafness that began only after the removal is its consequence.
         return Stream.concat(timedOut, recalled).anyMatch(one -> one.millis() <= millis

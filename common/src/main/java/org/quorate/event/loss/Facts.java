@@ -48,9 +48,13 @@ final class Facts {
         lostAt = losses.isEmpty() ? incident.beganMillis() : losses.getFirst().atMillis();
         var all = all(NodeSuspected.class).filter(one -> one.event().node().equals(node))
                 .filter(one -> one.millis() >= lostAt - SIGNS_LEAD && one.millis() <= lostAt + LEAST_SLACK).toList();
-        heardAt = all.stream().filter(one -> one.event().silentMillis() > 0)
-                .mapToLong(one -> one.millis() - one.event().silentMillis()).max()
-                .orElse(all.isEmpty() ? lostAt : all.getFirst().millis());
+        long firstAt = all.isEmpty() ? lostAt : all.getFirst().millis();
+        // A silence is probed after a third of the token timeout, and ends the membership after all of it.
+        var probed = all(HostProbed.class).filter(one -> one.millis() + 3 * one.event().silentMillis() >= firstAt)
+                .map(one -> new At<>(one.millis(), one.event().silentMillis()));
+        heardAt = Stream.concat(probed, all.stream().map(one -> new At<>(one.millis(), one.event().silentMillis())))
+                .filter(one -> one.event() > 0).mapToLong(one -> one.millis() - one.event())
+                .filter(heard -> heard <= lostAt).max().orElse(firstAt);
         // The node has outlived a silence after which it was heard again.
         signs = all.stream().filter(one -> !isSilence(one.event()) || one.millis() >= heardAt).toList();
     }

@@ -14,7 +14,7 @@ import org.quorate.event.incident.Outage;
  * @param incident the id of its incident
  * @param atMillis when the node was last heard, as far as that is known
  * @param back     whether it has joined again
- * @param evidence the events that the rule has read, the oldest first
+ * @param evidence the events that the rule has read, less repetitions, the oldest first
  * @param outages  of the services that ran on the node
  */
 public record NodeLoss(String node, String incident, long atMillis, Basis basis, boolean back,
@@ -29,7 +29,7 @@ public record NodeLoss(String node, String incident, long atMillis, Basis basis,
     public static NodeLoss of(Incident incident, String node) {
         var facts = new Facts(incident, node);
         var basis = new CauseRule(facts).basis();
-        return new NodeLoss(node, incident.id(), facts.heardAt(), basis, facts.isBack(), facts.events(),
+        return new NodeLoss(node, incident.id(), facts.heardAt(), basis, facts.isBack(), Evidence.of(facts.events()),
                 outagesOf(incident, node), Advising.of(basis, facts));
     }
 

@@ -145,6 +145,12 @@ public final class QuorumDisk {
         return new StatusReport(block(0, now), cycles.isOverdue(now) ? List.of() : peers.alive(), initial.minScore());
     }
 
+    /** Whether this node's last cycle has failed, or the present one has hung for half of the timeout. */
+    public boolean isDiskFailing(Moment now) {
+        return cycles.errors() > 0
+                || cycles.isRunning() && !now.isBefore(cycles.start().plus(timing.timeout().dividedBy(2)));
+    }
+
     private void tick(Moment now, List<QdiskEffect> effects) {
         if (state == DiskState.STOPPED) {
             return;

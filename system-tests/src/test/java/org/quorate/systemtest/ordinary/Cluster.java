@@ -52,14 +52,23 @@ final class Cluster implements AutoCloseable {
 
     /** The same with system disks that {@linkplain SlowDisk can stall}, if that is wanted. */
     static Cluster build(Layout layout, Path folder, boolean slowDisks) throws IOException {
+        return build(layout, folder, slowDisks ? SlowDisk::addTo : _ -> { });
+    }
+
+    /** A change of the folder that becomes each node's disk. */
+    @FunctionalInterface
+    interface DiskChange {
+        void apply(Path disk) throws IOException;
+    }
+
+    /** The same with further files, or another cluster.conf. */
+    static Cluster build(Layout layout, Path folder, DiskChange change) throws IOException {
         Path disks = Files.createDirectory(folder.resolve("disks"));
         String disk = Build.HOME + "/system-tests/src/test/site/ordinary/disk";
         Output.of(COMMAND, List.of("cp", "-a", disk, disks.toString())).text();
         Files.writeString(Files.createDirectories(disks.resolve("disk/etc/cluster")).resolve("cluster.conf"),
                 layout.configuration());
-        if (slowDisks) {
-            SlowDisk.addTo(disks.resolve("disk"));
-        }
+        change.apply(disks.resolve("disk"));
         var arbiter = new Arbiter(folder.resolve("arbiter"));
         if (layout.hasWatchdogs()) {
             BladeWatchdog.addTo(disks.resolve("disk"));

@@ -54,6 +54,12 @@ interface WhatIfCases extends Cases {
                 "Update of cluster.conf", "  amcluster2 was lost\n", "amcluster2 is fenced", "parts was down for");
         trio().blade(2).powerOn();
         trio().settle();
+
+        var why = Trio.json(trio().at(1, "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "quorate",
+                "node", "why", "amcluster2", "--json").text());
+        assertThat(why.path("cause").asText()).as(why.toString()).isEqualTo("power-lost");
+        assertThat(why.path("evidence").findValuesAsText("trace")).as("its own record").contains("record-ended");
+        assertThat(why.path("outages").findValuesAsText("service")).contains("service:parts");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.quorate.tools.admin.history.LogProbe;
 import org.quorate.tools.admin.node.DaemonsCommand;
 import org.quorate.tools.admin.node.HandsOffCommand;
 import org.quorate.tools.admin.node.NodeCommand;
+import org.quorate.tools.admin.node.WhyCommand;
 import org.quorate.tools.admin.postgres.PostgresCommand;
 import org.quorate.tools.admin.report.ReportCommand;
 import org.quorate.tools.admin.service.ServiceCommand;
@@ -83,7 +84,7 @@ public final class Quorate {
         var line = new CommandLine(new Quorate());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);
         Optional.ofNullable(line.getSubcommands().get("node"))
-                .ifPresent(node -> node.addSubcommand(PatchCommand.class));
+                .ifPresent(node -> node.addSubcommand(PatchCommand.class).addSubcommand(WhyCommand.class));
         // Otherwise "stop" in "cluster stop" would be read as our command.
         Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
                 .forEach(one -> one.getCommandSpec().parser().stopAtUnmatched(!one.getSubcommands().isEmpty()));

@@ -1,0 +1,174 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Links;
+import org.quorate.systemtest.kit.Needs;
+
+/**
+ * Seeded faults on real nodes. {@code quorate node why} is asked while the node is away and when it is back, and is
+ * judged by what was injected. The properties {@code quorate.first} and {@code quorate.seeds} choose the seeds;
+ * {@code quorate.losses} names constants of {@link Loss} instead. The answers are in {@code target/why}.
+ */
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-why")
+class NodeWhyTest {
+    private static final long FIRST = Long.getLong("quorate.first", 0);
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 25);
+    private static final List<Loss> NAMED = Stream.of(System.getProperty("quorate.losses", "").split(",", -1))
+            .filter(name -> !name.isEmpty()).map(Loss::valueOf).toList();
+    private static final Path ANSWERS = Path.of("target", "why");
+    private static final String UNKNOWN = "unknown";
+    /** The script of a service whose check and stop fail while a file exists. */
+    private static final String FRAGILE = """
+            #!/bin/sh
+            state=/run/${0##*/}
+            [ ! -e $state.broken ] || exit 1
+            case $1 in start) : > $state ;; stop) rm -f $state ;; status) [ -e $state ] || exit 3 ;; esac
+            """;
+
+    @TempDir
+    private Path folder;
+    private Cluster cluster;
+
+    private record Case(long seed, Loss loss, int victim) {
+        /** Each cause is as likely as any other, however many faults have it. */
+        static Case of(long seed, Layout layout) {
+            var random = new SplittableRandom(seed);
+            var fitting = Stream.of(Loss.values()).filter(one -> one.fits(layout)).toList();
+            var causes = fitting.stream().map(Loss::cause).distinct().toList();
+            String cause = causes.get(random.nextInt(causes.size()));
+            var losses = fitting.stream().filter(one -> one.cause().equals(cause)).toList();
+            return new Case(seed, NAMED.isEmpty() ? losses.get(random.nextInt(losses.size()))
+                    : NAMED.get((int) (seed - FIRST)), random.nextInt(layout.nodes()));
+        }
+    }
+
+    private record Result(Case injected, String away, String back) {
+        boolean isWrong() {
+            return !List.of(injected.loss().cause(), UNKNOWN).containsAll(List.of(away, back));
+        }
+    }
+
+    @Test
+    void namesTheCausesAmongThreeNodes() throws IOException {
+        run(Layout.THREE, 4000);
+    }
+
+    @Test
+    void namesTheCausesInAPairWithAQuorumDisk() throws IOException {
+        // The disk's timeout is less than half of the token timeout.
+        run(Layout.DISK, 7000);
+    }
+
+    private void run(Layout layout, int tokenMillis) throws IOException {
+        Needs.packagedFenceAgent();
+        Needs.programs("bindfs", "nft");
+        Needs.namespaces(false);
+        var cases = IntStream.range(0, NAMED.isEmpty() ? SEEDS : NAMED.size())
+                .mapToObj(index -> Case.of(FIRST + index, layout)).toList();
+        long stops = cases.stream().filter(one -> one.loss() == Loss.STOP_FAILS).count();
+        var results = new ArrayList<Result>();
+        Files.createDirectories(ANSWERS);
+        try (var built = Cluster.build(layout, folder, disk -> prepare(disk, tokenMillis, (int) stops))) {
+            cluster = built;
+            try {
+                cluster.nodes().forEach(Blade::powerOn);
+                for (var one : cases) {
+                    awaitReadiness();
+                    results.add(inject(one));
+                    Files.writeString(ANSWERS.resolve("results"), layout + " " + results.getLast() + "\n",
+                            StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                }
+            } finally {
+                cluster.report(ANSWERS.resolve(layout + "-" + FIRST));
+            }
+        }
+        assertThat(results).filteredOn(Result::isWrong).as("wrong causes").isEmpty();
+        assertThat(results).filteredOn(one -> one.back().equals(UNKNOWN)).as("unknown when the node is back")
+                .hasSizeLessThanOrEqualTo(results.size() / 10);
+    }
+
+    private static void prepare(Path disk, int tokenMillis, int fragileServices) throws IOException {
+        var names = IntStream.rangeClosed(1, fragileServices).mapToObj(number -> "fragile" + number).toList();
+        for (String name : names) {
+            var script = Files.writeString(disk.resolve("etc/init.d/" + name), FRAGILE);
+            assertThat(script.toFile().setExecutable(true)).isTrue();
+        }
+        var conf = disk.resolve("etc/cluster/cluster.conf");
+        Files.writeString(conf, Files.readString(conf)
+                .replace("<clusternodes>", "<totem token='" + tokenMillis + "'/><clusternodes>")
+                .replace("<rm ", "<rm status_poll_interval='1' ")
+                .replace("</rm>", names.stream().map("""
+                        <service name="%1$s" autostart="0" recovery="relocate">
+                          <script name="%1$s" file="/etc/init.d/%1$s"><action name="status" interval="1"/></script>
+                        </service>"""::formatted).collect(Collectors.joining()) + "</rm>"));
+    }
+
+    /** Every node holds locks and may fence, and the service runs. */
+    private void awaitReadiness() {
+        cluster.await("all daemons", () -> cluster.owner().isPresent() && cluster.fenceDevicesAreChecked()
+                && cluster.nodes().stream().allMatch(node -> NodeFiles.exists(node, "run/cluster/rgmanager.active")));
+        cluster.awaitHealth();
+    }
+
+    private Result inject(Case one) throws IOException {
+        Blade victim = cluster.nodes().get(one.victim());
+        Blade other = cluster.others(victim).getFirst();
+        String name = "node" + victim.number();
+        long fencings = count(other, name + " is fenced");
+        // Fencing switches the node on again, and it must stay away until it has been asked about.
+        victim.run("touch", "/etc/cluster/noboot").text();
+        long began = System.currentTimeMillis();
+
+        one.loss().inject(victim, other);
+        cluster.await(one + " is fenced", () -> count(other, name + " is fenced") > fencings);
+        cluster.await("the service runs", () -> cluster.owner().filter(owner -> owner != victim).isPresent());
+        var away = ask(other, name, one + " away", began);
+        assertThat(away.path("back").asBoolean()).as(away.toString()).isFalse();
+
+        victim.links(Links.BOTH);
+        victim.powerOn();
+        victim.run("sh", "-c", "rm /etc/cluster/noboot; setsid -f /etc/init.d/cluster.sh > /var/log/boot.log 2>&1")
+                .text();
+        cluster.await(one + " is back", () -> NodeFiles.exists(victim, "run/cluster/rgmanager.active"));
+        var back = ask(other, name, one + " back", began);
+        assertThat(back.path("back").asBoolean()).as(back.toString()).isTrue();
+        if (one.loss() == Loss.STOP_FAILS) {
+            other.run("sh", "-c", "clusvcadm -d fragile$(wc -l < /srv/shared/fragile)").text();
+        }
+        return new Result(one, away.path("cause").asText(), back.path("cause").asText());
+    }
+
+    private static long count(Blade node, String words) {
+        return NodeFiles.text(node, "var/log/cluster/cmand.log").lines().filter(line -> line.contains(words)).count();
+    }
+
+    private static JsonNode ask(Blade asked, String node, String title, long beganMillis) throws IOException {
+        String json = asked.run("quorate", "node", "why", node, "--json").text();
+        Files.writeString(ANSWERS.resolve("answers"), title + "\n" + json + "\n", StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+        var answer = new ObjectMapper().readTree(json);
+        // The node was last heard up to a heartbeat before the fault.
+        assertThat(answer.path("atMs").asLong()).as("it is about this fault: %s", json)
+                .isGreaterThan(beganMillis - 2000);
+        return answer;
+    }
+}
