@@ -30,6 +30,10 @@ class OwnRecordTest {
         return new Paths(folder);
     }
 
+    private EventRecorder recorder() {
+        return new EventRecorder(new EventSpool(paths())::add, Duration.ofMinutes(1));
+    }
+
     private NodeEvents read(long sinceMillis) {
         return new OwnRecord(paths(), "n1").since(sinceMillis, OwnRecord.ALL_BYTES, Duration.ofMinutes(1));
     }
@@ -42,7 +46,7 @@ class OwnRecordTest {
     void hasTheEventsOfTheDiskAndOfTheSpool() throws IOException {
         new EventFiles(paths()).append(List.of(new Recorded("n1", 1, ClusterEvent.Noticed.of(Trace.BOOTED, "")),
                 new Recorded("n1", 5, step(1)), new Recorded("n3", 9, step(2))));
-        new EventRecorder(paths()).recordNow(LOSS);
+        recorder().recordNow(LOSS);
 
         assertThat(EventBytes.read(read(6).events())).map(one -> List.of(one.node(), one.event()))
                 .containsExactly(List.of("n3", step(2)), List.of("n1", LOSS));
@@ -67,7 +71,7 @@ class OwnRecordTest {
 
     @Test
     void aSpoolThatNobodyEmptiesKeepsTheLatestOfEachSeries() throws IOException {
-        var recorder = new EventRecorder(paths());
+        var recorder = recorder();
         recorder.recordNow(LOSS);
         IntStream.range(0, EventSpool.MOST_BATCHES + 5).forEach(number -> recorder.recordNow(step(number)));
 
@@ -78,10 +82,10 @@ class OwnRecordTest {
 
     @Test
     void aSpoolThatCannotBeWrittenFailsNobody() throws IOException {
-        Files.createDirectories(paths().runFolder());
+        Files.createDirectories(new EventSpool(paths()).folder().getParent());
         Files.writeString(new EventSpool(paths()).folder(), "a file");
 
-        new EventRecorder(paths()).recordNow(LOSS);
+        recorder().recordNow(LOSS);
 
         assertThat(read(0).problem()).contains("cannot be read");
     }

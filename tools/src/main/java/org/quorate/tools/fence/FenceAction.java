@@ -84,7 +84,7 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
      * off already.
      */
     public Result fence(List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
-        var recorder = new EventRecorder(Paths.ofSystem());
+        var recorder = EventRecorder.ofCommand(Paths.ofSystem());
         if (!methods.isEmpty()) {
             recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", System.getProperty("user.name"), ""));
         }

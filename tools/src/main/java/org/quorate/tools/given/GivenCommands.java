@@ -16,7 +16,7 @@ public record GivenCommands(Paths paths) {
 
     /** Records a command that is about to act. The words must not include its arguments. */
     public void record(String words) {
-        new EventRecorder(paths).recordNow(new ClusterEvent.CommandGiven(words, caller()));
+        EventRecorder.ofCommand(paths).recordNow(new ClusterEvent.CommandGiven(words, caller()));
     }
 
     /** The same only if there is a login to name: for a command whose order says all the rest. */
