@@ -49,7 +49,7 @@ public enum ProblemKind {
             "Shared storage may refuse its writes, and fencing may cut nothing off. Run `fence_node -U` on {0}; if no"
                     + " node is unfenced yet, first move the services with shared disks to one node, and begin there."),
     STRAY_COPY(Severity.CRITICAL, "{2} of {0} is active on {1}, where the cluster has not started it",
-            "The service starts on no other node until you stop or unmount it on {1}."
+            "The service starts on no other node until you have ended it on {1}."
                     + Remedy.OVERRULING),
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It may still be running on {1}, where its stop failed: remove the cause, run `quorate service stop {0}`,"

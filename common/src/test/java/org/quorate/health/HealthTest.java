@@ -255,7 +255,7 @@ class HealthTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        n2 sees MISPLACED                 | critical | stray-copy              | unmount it on n2.
+        n2 sees MISPLACED                 | critical | stray-copy              | ended it on n2.
         n2 sees WHOLE, no root            | critical | stray-copy              | adopts it there
         n2 sees UNKNOWN                   | warning  | probe-failed            | quorate check --now.
         n2 sees PART                      | critical | stray-copy              | quorate service overrule web n2

@@ -142,7 +142,8 @@ final class Story {
     }
 
     private void show(Blade blade, String command) {
-        narrator.transcript("[root@" + blade + "]# " + command, blade.run("sh", "-c", command).out());
+        narrator.transcript("[root@" + blade + "]# " + command,
+                blade.run("env", "COLUMNS=76", "sh", "-c", command).out());
     }
 
     private Client.Seen answerFrom(Client client, Blade blade) throws TimeoutException {

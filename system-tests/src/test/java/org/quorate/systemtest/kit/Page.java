@@ -36,13 +36,16 @@ public record Page(String text, List<Command> commands) {
 
         /**
          * A command of Getting started without node3, in whose place node2 takes the service. The page shows the output
-         * of three nodes, so only the rows of the two members and the last line still apply.
+         * of three nodes, so only the rows of the two members still apply, and the service's row or else the last
+         * line.
          */
         public Command forTwoNodes() {
             var lines = printed.stream().filter(shown -> !shown.equals(ShownOutput.OMISSION)).toList();
+            var last = lines.stream().filter(shown -> shown.matches("\\S+ +started .*")).findFirst()
+                    .or(() -> lines.reversed().stream().findFirst());
             return new Command(heading, where.replace("node3", "node2"),
                     line.replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
-                    lines.stream().filter(shown -> shown.matches("node[12] +member.*") || shown.equals(lines.getLast()))
+                    lines.stream().filter(shown -> shown.matches("node[12] +member.*") || shown.equals(last.get()))
                             .map(shown -> shown.replace(", node3", "").replace("node3", "node2"))
                             .flatMap(shown -> Stream.of(ShownOutput.OMISSION, shown, ShownOutput.OMISSION)).toList());
         }

@@ -11,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.Polling;
 
 /** {@code quorate check --if-down}, and what the cluster then does. */
 interface WhatIfCases extends Cases {
@@ -52,6 +53,9 @@ interface WhatIfCases extends Cases {
                 }));
         assertThat(trio().at(3, "quorate", "history").out()).containsSubsequence("order to move db to amcluster2",
                 "Update of cluster.conf", "  amcluster2 was lost\n", "amcluster2 is fenced", "parts was down for");
+        Polling.await("the failover on the screen", Duration.ofSeconds(60), Duration.ofSeconds(1)).untilAsserted(() ->
+                assertThat(trio().at(1, "quorate", "status").out()).contains("amcluster2 is not back after its fencing",
+                        "and was fenced.", "quorate node why amcluster2").containsPattern("Latest incident, at \\d"));
         trio().blade(2).powerOn();
         trio().settle();
 

@@ -71,7 +71,7 @@ public final class ServiceOrders {
         return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
                     orders.take(step, progress);
-                    progress.println(name + " is stopped until 'quorate service start'.");
+                    progress.println(name + " is stopped, and stays disabled until 'quorate service start'.");
                 }, Optional.of(new PlannedChange.Undo(List.of("service", "start", Names.shortName(name.text())),
                         paths -> anew(paths).start(Optional.empty()), false)));
     }

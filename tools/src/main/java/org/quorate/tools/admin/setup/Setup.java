@@ -143,8 +143,8 @@ final class Setup {
                 .filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
                 .map(NodeConfig::name).toList();
         if (unfenced.isEmpty()) {
-            out.println("  * Test fencing, which setup does not do: 'fence_node NODE' must power-cycle that very"
-                    + " node.");
+            out.println("  * Test fencing, which setup does not do: 'quorate node fence NODE' must power-cycle that"
+                    + " very node.");
             if (config.cman().twoNode() && config.root().children("fence_daemon")
                     .allMatch(daemon -> daemon.attribute("race_delay").isEmpty())) {
                 out.println("  * Run 'quorate drill --fence'. Until it has timed the fence devices, a failover after a"
@@ -155,7 +155,7 @@ final class Setup {
                     + " cmand is stopped with SIGSTOP.");
         } else {
             out.println("  * Add a fence device for " + String.join(", ", unfenced)
-                    + ". Until then, a failed node's services wait for fence_ack_manual.");
+                    + ". Until then, a failed node's services wait until you run 'quorate fence confirm'.");
         }
         if (config.nodes().stream().flatMap(node -> node.methods().stream()).anyMatch(FenceMethod::onlyListens)) {
             out.println("  * Have kdump on each node run fence_kdump_send(8) for the others, and open its port,"
