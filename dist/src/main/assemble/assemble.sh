@@ -79,6 +79,9 @@ while read -r name kind _ main; do
         *) ln -s ../libexec/quorate/launch "$tree/usr/sbin/$name" ;;
     esac
 done < "$lib/programs"
+# An ordinary user may look at the cluster, and on Debian has no sbin in the path.
+mkdir -p "$tree/usr/bin"
+ln -s ../libexec/quorate/launch "$tree/usr/bin/quorate"
 # Debian's fence-agents has a program of that name in usr/sbin, which speaks to another fenced and would replace this one.
 mkdir -p "$tree/usr/local/sbin"
 ln -s ../../libexec/quorate/launch "$tree/usr/local/sbin/fence_ack_manual"

@@ -38,6 +38,7 @@ final class OtherVerbs {
             start: (cluster|node) start
             stop: (cluster|node) stop
             setup: cluster setup
+            destroy: cluster destroy
             report: cluster report
             config apply: cluster (cib-push|verify)|config (update|push)
             config rollback: config (checkpoint )?restore

@@ -1,8 +1,8 @@
 package org.quorate.tools.admin;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.cli.GarbledArguments;
@@ -18,6 +18,7 @@ import org.quorate.tools.admin.fence.FenceCommand;
 import org.quorate.tools.admin.history.HistoryCommand;
 import org.quorate.tools.admin.history.LogProbe;
 import org.quorate.tools.admin.node.DaemonsCommand;
+import org.quorate.tools.admin.node.DestroyCommand;
 import org.quorate.tools.admin.node.HandsOffCommand;
 import org.quorate.tools.admin.node.NodeCommand;
 import org.quorate.tools.admin.node.WhyCommand;
@@ -41,7 +42,7 @@ import picocli.CommandLine.ParameterException;
 
 /** {@code quorate}: the daily work, and the tasks that span all nodes. quorate(8). */
 @Command(name = "quorate", versionProvider = Quorate.VersionLine.class, mixinStandardHelpOptions = true,
-        scope = CommandLine.ScopeType.INHERIT, description = "Sets up, shows and operates a cluster.")
+        scope = CommandLine.ScopeType.INHERIT, description = "Set up, show and operate a cluster.")
 public final class Quorate {
     private static final String JSON = "--json";
 
@@ -78,11 +79,15 @@ public final class Quorate {
                 HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
                 DrillCommand.class,
-                SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, Completion.class,
+                SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, DestroyCommand.class,
+                Overview.HelpCommand.class, Completion.class,
                 Completion.NextNames.class, PortProbe.class, FenceProbe.class, PlatformProbe.class, LogProbe.class);
         var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
         var line = new CommandLine(new Quorate());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        if (named.isEmpty()) {
+            Overview.install(line);
+        }
         Optional.ofNullable(line.getSubcommands().get("node"))
                 .ifPresent(node -> node.addSubcommand(PatchCommand.class).addSubcommand(WhyCommand.class));
         // Otherwise "stop" in "cluster stop" would be read as our command.
@@ -94,21 +99,25 @@ public final class Quorate {
 
     private static int wrongUsage(ParameterException wrong, String[] words) {
         var command = wrong.getCommandLine();
-        var known = new ArrayList<>(command.getCommandSpec().optionsMap().keySet());
-        command.getSubcommands().forEach((name, one) -> {
-            if (!one.getCommandSpec().usageMessage().hidden()) {
-                known.add(name);
-            }
-        });
+        if (words.length == 0) {
+            command.usage(command.getOut());
+            return command.getCommandSpec().exitCodeOnInvalidInput();
+        }
+        var commands = command.getSubcommands().entrySet().stream()
+                .filter(one -> !one.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey).toList();
+        var known = Stream.concat(command.getCommandSpec().optionsMap().keySet().stream(), commands.stream()).toList();
         var unknown = wrong instanceof CommandLine.UnmatchedArgumentException unmatched
                 ? unmatched.getUnmatched().stream().findFirst() : Optional.<String>empty();
         var near = OtherVerbs.ours(List.of(words)).map(ours -> "did you mean 'quorate " + ours + "'?")
                 .or(() -> unknown.filter(word -> !word.matches("-.")).flatMap(word -> Spelling.near(word, known)))
                 .or(() -> unknown.filter(_ -> command.getCommandSpec().usageMessage()
                         .showEndOfOptionsDelimiterInUsageHelp()).map(_ -> "put '--' before the command to run"));
+        boolean bare = !commands.isEmpty() && wrong.getClass() == ParameterException.class;
+        String what = bare ? "name one of its commands: " + String.join(", ", commands) : wrong.getMessage();
         // picocli's own message would repeat all further words, and so a password.
         tell(command, unknown.filter(word -> !command.getSubcommands().isEmpty() && !word.startsWith("-"))
-                .map(word -> "there is no command " + Problem.quoted(word)).orElse(wrong.getMessage()) + "; "
+                .map(word -> "there is no command " + Problem.quoted(word)).orElse(what) + "; "
                 + near.orElse("see '" + command.getCommandSpec().qualifiedName() + " --help'"), List.of(words));
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
@@ -118,7 +127,11 @@ public final class Quorate {
             throw failure;
         }
         boolean ownWords = cause instanceof WrongInput || cause.getClass() == IOException.class;
-        tell(command, ownWords ? String.valueOf(cause.getMessage()) : Errno.inWords(cause), parsed.originalArgs());
+        // Such as pcs's "status nodes", which names no service.
+        var hint = OtherVerbs.ours(parsed.originalArgs()).filter(_ -> command.getCommand() instanceof StatusCommand)
+                .map(ours -> "there is no such service; did you mean 'quorate " + ours + "'?");
+        tell(command, hint.orElse(ownWords ? String.valueOf(cause.getMessage()) : Errno.inWords(cause)),
+                parsed.originalArgs());
         return cause instanceof WrongInput ? command.getCommandSpec().exitCodeOnInvalidInput()
                 : command.getCommandSpec().exitCodeOnExecutionException();
     }

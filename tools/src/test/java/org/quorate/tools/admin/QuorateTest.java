@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,36 @@ class QuorateTest {
                         .last().matches(command -> command.getSubcommands().isEmpty()));
     }
 
+    @Test
+    void theOverviewHasEveryCommandOnceAndExamplesThatParse() {
+        var quorate = Quorate.commandLine();
+
+        assertThat(Overview.GROUPS.stream().flatMap(group -> group.commands().stream()))
+                .containsExactlyInAnyOrderElementsOf(quorate.getSubcommands().keySet().stream().filter(name ->
+                        !quorate.getSubcommands().get(name).getCommandSpec().usageMessage().hidden()).toList());
+        assertThat(Overview.GROUPS.stream().flatMap(group -> group.examples().stream())).allSatisfy(line ->
+                assertThat(quorate.parseArgs(line.split(" ")).asCommandLineList().getLast().getSubcommands())
+                        .isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''               | 2 | Look at the cluster:
+        help             | 0 | Look at the cluster:
+        --help           | 0 | $ quorate node drain node2
+        help service     | 0 | Commands:
+        help service add | 0 | systemd unit=nginx.service
+        help node patch  | 0 | Usage: quorate node patch
+        """)
+    void printsTheHelp(String line, int status, String text) {
+        var out = new StringWriter();
+        var words = line.isEmpty() ? List.<String>of() : List.of(line.split(" "));
+
+        assertThat(Quorate.commandLine(words).setOut(new PrintWriter(out)).execute(words.toArray(String[]::new)))
+                .isEqualTo(status);
+        assertThat(out.toString()).contains(text);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         frobnicate                                      | frobnicate
@@ -53,11 +84,14 @@ class QuorateTest {
         stonith update pdu password=hunter2             | did you mean 'quorate fence set'?
         fence set pdu password hunter2                  | is not KEY=VALUE
         service add web ip --before x --after y         | either --before or --after
+        agents systemd:nginx                            | write "systemd unit=nginx"
+        agents lsb:job                                  | write "script file=/etc/init.d/job"
         stauts                                          | did you mean "status"?
         service stpo web                                | did you mean "stop"?
         node drain a --dryrun                           | did you mean "--dry-run"?
         node patch apt-get -y upgrade                   | put '--' before the command to run
-        service                                         | subcommand
+        service                                         | name one of its commands: add,
+        help servcie                                    | did you mean "service"?
         service ban web a --for soon                    | '--for' takes a time
         service set web password hunter2                | is not KEY=VALUE
         stop --all a                                    | either --all or nodes

@@ -13,6 +13,7 @@ import org.quorate.agents.OcfFolder;
 import org.quorate.agents.OcfName;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
+import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Spelling;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.AgentMetadata;
@@ -22,6 +23,8 @@ import org.quorate.tools.admin.change.WrongInput;
 
 /** The agents of this machine, by the names that people type. */
 public final class Agents {
+    private static final String HEARTBEAT = "ocf:heartbeat:";
+
     private final InstalledAgents resources;
     private final OcfFolder ocf;
     private final AgentCatalogue fence;
@@ -87,6 +90,7 @@ public final class Agents {
         var all = all();
         var found = all.stream().filter(one -> one.name().equals(name) || one.shortName().equals(name)).toList();
         if (found.isEmpty()) {
+            refuseOtherSpelling(name, all);
             throw WrongInput.unknown("agent", name, all.stream().map(name.contains(":") ? Agent::name
                     : Agent::shortName).toList(), "'quorate agents' lists them");
         }
@@ -95,6 +99,19 @@ public final class Agents {
                     + Spelling.either(found.stream().map(Agent::name).toList()));
         }
         return found.getFirst();
+    }
+
+    /** Pacemaker's names of units and init scripts, and its usual agents, which are a package of their own. */
+    private static void refuseOtherSpelling(String name, List<Agent> all) throws WrongInput {
+        String[] parts = name.split(":", 2);
+        if (parts.length == 2 && List.of("systemd", "service", "lsb").contains(parts[0])) {
+            String ours = (parts[0].equals("lsb") ? "script file=/etc/init.d/" : "systemd unit=") + parts[1];
+            throw new WrongInput("there is no agent " + Problem.quoted(name) + "; write " + Problem.quoted(ours));
+        }
+        if (name.startsWith(HEARTBEAT) && all.stream().noneMatch(one -> one.name().startsWith(HEARTBEAT))) {
+            throw new WrongInput("there is no agent " + Problem.quoted(name) + "; install the package resource-agents"
+                    + " on all nodes");
+        }
     }
 
     /** The type of a resource agent's element. */

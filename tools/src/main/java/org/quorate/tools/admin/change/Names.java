@@ -12,7 +12,8 @@ import org.quorate.system.Paths;
 
 /** The nodes and services of a cluster.conf, by the names that people type. */
 public record Names(Element root) {
-    private static final String LISTED = "'quorate status' lists them";
+    /** The advice for a name that does not exist. */
+    public static final String LISTED = "'quorate status' lists them";
 
     /** Those of the active file, as far as this user may see it. */
     public static Names ofActive(Paths paths) throws IOException {
@@ -49,8 +50,13 @@ public record Names(Element root) {
 
     /** As {@link #service}, but empty if there is none. */
     public Optional<Element> findService(String name) {
-        return Stream.of(name, ServiceName.DEFAULT_TYPE + ":" + name, "vm:" + name)
+        return meanings(name)
                 .flatMap(full -> serviceElements().filter(service -> nameOf(service).text().equals(full))).findFirst();
+    }
+
+    /** The full names that a typed one may stand for, the likeliest first. */
+    public static Stream<String> meanings(String typed) {
+        return Stream.of(typed, ServiceName.DEFAULT_TYPE + ":" + typed, "vm:" + typed);
     }
 
     /** The full name of a service's element. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code quorate accept}: writes a known warning into cluster.conf, so that it leaves the verdict alone for a time. */
-@Command(name = "accept", description = "Accepts a warning of quorate check, with a reason and an end.")
+@Command(name = "accept", description = "Accept a warning of quorate check, with a reason and an end.")
 public final class AcceptCommand implements Callable<Integer> {
     private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})([smhd])");
     private static final Map<String, ChronoUnit> UNITS =

@@ -222,7 +222,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             throw new WrongInput("give either --all or nodes");
         }
         return ownPhase.isPresent() ? options.runPart(paths -> ownPart(paths, ownPhase.get()))
-                : options.run(paths -> plan(paths, targets(paths), options));
+                : options.run(paths -> plan(paths, targets(paths, all, named, supposeReached, options), options));
     }
 
     /** The console shows only the message of a failure, so the message includes what the steps have printed. */
@@ -250,11 +250,12 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         }
     }
 
-    private static ClusterStatus statusOf(Paths paths) {
+    static ClusterStatus statusOf(Paths paths) {
         return HealthReport.ofPresent(paths, PredictorProcess.PATIENT, System.currentTimeMillis()).status();
     }
 
-    private Targets targets(Paths paths) throws IOException {
+    static Targets targets(Paths paths, boolean all, List<String> named, boolean supposeReached, ChangeOptions options)
+            throws IOException {
         if (!Files.isReadable(paths.clusterConf())) {
             throw new IOException("cannot read " + paths.clusterConf() + "; run it as root on a node, or create a"
                     + " cluster with 'quorate setup'");

@@ -53,7 +53,7 @@ public final class ServiceCommand {
     public ServiceCommand() {}
 
     @Command(name = "add", description = "Add a service, or add resources to one. They start in the order given.",
-            footer = "%nExample: quorate service add web ip address=192.168.100.30 systemd unit=nginx.service")
+            footer = "%nExample:%nquorate service add web ip address=192.168.100.30 systemd unit=nginx.service")
     int add(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "AGENT|KEY=VALUE", description = "The settings"
                     + " before the first agent are the service's.") List<String> words,

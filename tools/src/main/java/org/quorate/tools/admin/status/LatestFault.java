@@ -13,6 +13,7 @@ import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.EventKinds;
 import org.quorate.event.incident.Incident;
 import org.quorate.event.loss.NodeLoss;
+import org.quorate.health.ClusterStatus;
 import org.quorate.tools.cli.JsonText;
 
 /**
@@ -43,9 +44,22 @@ record LatestFault(Incident incident, List<NodeLoss> losses) {
         }
     }
 
+    /** The incident with only the outages of this service; empty if it has not touched the service. */
+    Optional<LatestFault> of(String service) {
+        var own = incident.outages().stream().filter(one -> one.service().equals(service)).toList();
+        return Optional.of(new LatestFault(new Incident(incident.id(), incident.kind(), incident.subjects(),
+                incident.events(), own), losses)).filter(_ -> !own.isEmpty() || incident.subjects().contains(service));
+    }
+
     /** When the first node was last heard, or else the time of the first event. */
     long atMillis() {
         return losses.stream().mapToLong(NodeLoss::atMillis).min().orElse(incident.beganMillis());
+    }
+
+    /** Whether a node awaits its fencing that this incident does not know of, since the record was read before. */
+    boolean isOlderThan(ClusterStatus status) {
+        return status.quorum().quorate() && status.nodes().stream().anyMatch(ClusterStatus.Node::lost)
+                && status.nodes().stream().noneMatch(node -> node.lost() && incident.subjects().contains(node.name()));
     }
 
     boolean wasFenced(String node) {

@@ -14,30 +14,32 @@ import org.quorate.wording.Wording;
  * longer than all else.
  *
  * @param fault empty if there was none of late, or the record has not answered in time
- * @param all whether services and problems are listed one by one even if there are many
+ * @param all whether problems and services are listed one by one even if there are many
  * @param resources empty unless they are asked for
+ * @param single whether the report has been narrowed to one service
  */
-record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, Optional<ResourceRows> resources) {
+record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, Optional<ResourceRows> resources,
+        boolean single) {
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
     private static final Duration RECORD_LIMIT = Duration.ofSeconds(1);
 
     /** The state now. */
     static Snapshot read(Paths paths, boolean all, boolean full) {
-        var query = LatestFault.Query.begin(() ->
-                new HistoryReader(paths, Wording.QUORATE.program()).latestFault(RECORD_LIMIT));
+        var record = new HistoryReader(paths, Wording.QUORATE.program());
+        var query = LatestFault.Query.begin(() -> record.latestFault(RECORD_LIMIT));
         var report = HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis());
         var resources = full ? Optional.of(ResourceRows.read(paths)) : Optional.<ResourceRows>empty();
-        return new Snapshot(report, Optional.empty(), all || full, resources)
+        return new Snapshot(report, Optional.empty(), all, resources, false)
                 .orWith(report.status().member() ? query.result() : Optional.empty());
     }
 
-    /** This snapshot with that incident, unless it has one. */
+    /** This snapshot with that incident, unless it has one, or the state shows that there is a later one. */
     Snapshot orWith(Optional<LatestFault> other) {
-        if (fault.isPresent() || other.isEmpty()) {
+        if (fault.isPresent() || other.isEmpty() || other.get().isOlderThan(report.status())) {
             return this;
         }
         return new Snapshot(new HealthReport(report.status(), report.health().afterFencing(other.get().away()),
-                report.nowMs()), other, all, resources);
+                report.nowMs()), other, all, resources, single);
     }
 
     /** 0 on a member, whatever the verdict, and otherwise 1. */

@@ -4,14 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.Display;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate status}. */
-@Command(name = "status", description = "Show the nodes, the services, the latest incident and all problems.")
+@Command(name = "status", description = "Show nodes, services, the latest incident and problems.")
 public final class StatusCommand implements Callable<Integer> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final String CLEAR = "\033[H\033[2J";
@@ -31,18 +33,22 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Show only this service, with its resources.")
+    private Optional<String> service = Optional.empty();
+
     /** For picocli. */
     public StatusCommand() {}
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, WrongInput {
         var out = spec.commandLine().getOut();
         String shown = "";
         var fault = Optional.<LatestFault>empty();
         while (true) {
             // An incident does not vanish from the screen because the record was slow once.
-            var snapshot = Snapshot.read(Paths.ofSystem(), all, full).orWith(fault);
-            fault = snapshot.fault();
+            var whole = Snapshot.read(Paths.ofSystem(), all, full || service.isPresent()).orWith(fault);
+            fault = whole.fault();
+            var snapshot = service.isPresent() ? new OneService(whole).of(service.get()) : whole;
             String text = json ? snapshot.json() : snapshot.text();
             if (!text.equals(shown)) {
                 out.print(watch && !json && Display.isTerminal() ? CLEAR + text

@@ -59,11 +59,15 @@ final class StatusScreen {
         boolean alarm = report.health().worst().compareTo(Severity.BUSY) < 0;
         var tables = new StatusTables(status, report.health(), index);
         var blocks = new ArrayList<List<String>>();
-        blocks.add(headline(alarm ? topics.getFirst().title() : counts()));
-        blocks.add(quorum());
-        blocks.add(table(StatusTables.NODE_HEAD, tables.nodes()));
-        blocks.add(services(tables.services(snapshot.all())));
-        snapshot.resources().filter(_ -> !status.services().isEmpty()).ifPresent(known -> blocks.add(
+        blocks.add(headline(alarm ? topics.getFirst().title()
+                : snapshot.single() ? place(status.services().getFirst()) : counts()));
+        if (!snapshot.single()) {
+            blocks.add(quorum());
+            blocks.add(table(StatusTables.NODE_HEAD, tables.nodes()));
+        }
+        blocks.add(services(tables.services(snapshot.all() || snapshot.resources().isPresent())));
+        snapshot.resources().filter(known -> snapshot.single() ? !known.all().isEmpty() : !status.services().isEmpty())
+                .ifPresent(known -> blocks.add(
                 known.all().isEmpty() ? paragraph("No resources are known on this node.")
                         : table(ResourceRows.HEAD, known.rows(status))));
         snapshot.fault().ifPresent(fault -> blocks.add(entry(
@@ -75,7 +79,7 @@ final class StatusScreen {
             blocks.add(entry(alarm && at == 0 ? whatToDo(first.subject())
                     : HealthReport.heading(first, text.title(), display), text.details()));
         }
-        blocks.add(idleAcceptances());
+        blocks.add(snapshot.single() ? List.of() : idleAcceptances());
         return blocks;
     }
 
@@ -84,6 +88,13 @@ final class StatusScreen {
         var lines = new ArrayList<>(display.wrapped(0, INDENT, word + ": " + text));
         lines.set(0, report.verdict(display) + lines.getFirst().substring(word.length()));
         return lines;
+    }
+
+    private String place(ClusterStatus.Service service) {
+        return ProblemKind.typed(service.name())
+                + (status.is(service, ServiceState.STARTED) ? " runs" : " is " + status.stateOf(service))
+                + (service.owner().isEmpty() ? "" : " on " + service.owner())
+                + (service.sinceMs() > 0 ? " (since " + time.apply(service.sinceMs()) + ")" : "");
     }
 
     /** A service that is stopped by an order is not missing. */

@@ -66,7 +66,7 @@ record StatusTables(ClusterStatus status, Health health, ProblemIndex index) {
                 notes(index.isSilent(service.owner()) ? "no answer from its node" : "",
                         fencing ? "waits for the fencing" : "",
                         service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",
-                        service.restarts() > 0 ? "restarts: " + service.restarts() : "", orders(service)));
+                        service.restarts() > 0 ? "recoveries: " + service.restarts() : "", orders(service)));
     }
 
     private String orders(ClusterStatus.Service service) {

@@ -71,6 +71,13 @@ class IncidentTextTest {
     }
 
     @Test
+    void anEarlierIncidentIsNotCalledTheLatestDuringAFailover() {
+        scene.at(0, step("web", Step.FAILED, "n1")).node("n3", "lost");
+
+        assertThat(scene.text()).doesNotContain("Latest incident");
+    }
+
+    @Test
     void aNodeThatCameBackAndLeftIsNotCalledFenced() {
         n3LosesItsPower(List.of());
         n3IsFenced(List.of());

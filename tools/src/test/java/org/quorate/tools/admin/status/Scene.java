@@ -113,7 +113,7 @@ final class Scene {
                 services, instances,
                 new Evidence(List.of(), causes, findings, waits, accepted, 0, List.of(), List.of()));
         return new Snapshot(new HealthReport(status, Health.of(Survey.local(status)), NOW_MS), Optional.empty(), all,
-                resources).orWith(History.of(events, List.of()).latestFault().map(LatestFault::of));
+                resources, false).orWith(History.of(events, List.of()).latestFault().map(LatestFault::of));
     }
 
     /** On a terminal of 80 columns. */

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.quorate.tools.admin.status.Scene.NOW_MS;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.quorate.health.ProblemKind;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
 import org.quorate.system.WaitNote;
+import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.Display;
 import org.quorate.tools.cli.DisplayWidth;
 import org.quorate.wire.internal.ResourceFact;
@@ -204,6 +206,23 @@ class StatusScreenTest {
         assertThat(Scene.text(snapshot, Display.PLAIN)).startsWith(headline + "\n").contains(advice);
         assertThat(snapshot.exitStatus()).isEqualTo(1);
         assertThat(snapshot.json()).contains(has.contains("single") ? "\"stopped\"" : "\"no-member\"");
+    }
+
+    @Test
+    void oneServiceIsShownWithOnlyItsOwnProblems() throws WrongInput {
+        scene.service("web", "started", "n1").service("db", "stopped", "").node("n3", "offline");
+        var whole = new OneService(scene.snapshot());
+
+        assertThat(Scene.text(whole.of("web"), Display.PLAIN)).isEqualTo("""
+                OK: web runs on n1
+
+                Service  State    Node  Notes
+                web      started  n1
+                """);
+        assertThat(Scene.text(whole.of("service:db"), Display.PLAIN)).startsWith("CRITICAL: db is down\n")
+                .contains("quorate service start db").doesNotContain("web", "n3");
+        assertThatExceptionOfType(WrongInput.class).isThrownBy(() -> whole.of("wbe"))
+                .withMessageContaining("did you mean \"web\"");
     }
 
     @Test

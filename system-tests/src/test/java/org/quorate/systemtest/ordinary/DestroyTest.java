@@ -1,0 +1,53 @@
+package org.quorate.systemtest.ordinary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.demo.site.Blade;
+import org.quorate.systemtest.kit.BladeSsh;
+import org.quorate.systemtest.kit.Needs;
+
+/** {@code quorate destroy}, which leaves no cluster for another test. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-nodes")
+class DestroyTest extends OneCluster {
+    private static final String CONF = "etc/cluster/cluster.conf";
+
+    DestroyTest() {
+        super(Layout.THREE, "destroy");
+    }
+
+    private String exits(int status, String line) {
+        var output = cluster.nodes().getFirst().run(Cluster.PATIENCE, "sh", "-c", "exec 2>&1; " + line);
+        System.out.println("# " + line + "\n" + output.out());
+        assertThat(output.status()).as(output.out()).isEqualTo(status);
+        return output.out();
+    }
+
+    @Test
+    void removesTheClusterOnlyByItsNameAndByForce() {
+        Needs.programs("/usr/sbin/sshd");
+        assertThat(exits(1, "quorate destroy ordinary --force")).contains("nothing was changed", "ssh");
+        cluster.nodes().forEach(node -> node.run("sh", "-c", BladeSsh.START).text());
+        exits(2, "quorate destroy other --force");
+        assertThat(exits(4, "quorate destroy ordinary")).contains("service:shop").containsOnlyOnce("for good");
+        exits(0, "quorate pause node2");
+        assertThat(exits(1, "quorate destroy ordinary --force")).contains("quorate resume node2");
+        exits(0, "quorate resume node2");
+        assertThat(cluster.nodes()).allMatch(node -> NodeFiles.exists(node, CONF));
+        assertThat(cluster.owner()).isPresent();
+        var boots = cluster.boots();
+
+        exits(0, "quorate destroy ordinary --force");
+
+        assertThat(cluster.owner()).isEmpty();
+        assertThat(cluster.boots()).isEqualTo(boots);
+        for (Blade node : cluster.nodes()) {
+            assertThat(node.run("sh", "-c", "pgrep -a java; ls -A /var/lib/cluster; ls /etc/cluster").out()).isEmpty();
+            assertThat(Cluster.asNobody(node, "PATH=/usr/bin:/bin quorate status").out())
+                    .startsWith("This machine has no cluster.");
+        }
+    }
+}
