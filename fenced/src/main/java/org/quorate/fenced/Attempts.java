@@ -3,22 +3,30 @@ package org.quorate.fenced;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.fenced.core.state.FenceEffect;
 
 /** The progress of this node's attempts to fence, for display only. Any thread may use it. */
 final class Attempts {
     /** By victim; only for those that this node sees to. */
     private final Map<String, FenceReply.Attempt> byVictim = new TreeMap<>();
+    private final Supplier<ClusterConfig> config;
+
+    Attempts(Supplier<ClusterConfig> config) {
+        this.config = config;
+    }
 
     synchronized void follow(FenceEffect effect) {
         switch (effect) {
             case FenceEffect.Waiting waiting -> step(waiting.victim(), effect.line());
             case FenceEffect.Helpless(var victim) -> step(victim, "cluster.conf has no fence method for it");
             case FenceEffect.RunMethod run ->
-                    step(run.victim(), "attempt " + run.round() + " runs method " + run.level());
+                    step(run.victim(), "attempt " + run.round() + " runs method " + run.level() + devicesOf(run));
             case FenceEffect.AllFailed all -> step(all.victim(),
                     "attempt " + all.round() + " failed; the next follows after " + all.next().toSeconds() + " s");
             case FenceEffect.MethodFailed failed -> byVictim.put(failed.victim().name(),
@@ -29,6 +37,13 @@ final class Attempts {
             case FenceEffect.ReportFenced done -> byVictim.remove(done.victim().name());
             default -> { /* says nothing about an attempt of this node */ }
         }
+    }
+
+    private String devicesOf(FenceEffect.RunMethod run) {
+        var names = config.get().node(run.victim().name()).stream()
+                .flatMap(node -> node.methods().stream().skip(run.level() - 1).limit(1))
+                .flatMap(method -> method.devices().stream()).map(FenceDevice::name).distinct().toList();
+        return names.isEmpty() ? "" : " (" + String.join(", ", names) + ")";
     }
 
     private void step(NodeName victim, String step) {

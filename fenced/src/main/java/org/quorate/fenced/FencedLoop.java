@@ -67,7 +67,7 @@ final class FencedLoop implements Closeable {
     private final CoreLoop<FenceEvent, FenceEffect> loop;
     private final LocalRequests localRequests;
     private final LastDecisions decisions = new LastDecisions();
-    private final Attempts attempts = new Attempts();
+    private final Attempts attempts;
     private final KnownNodes nodes = new KnownNodes();
     private final MethodRuns agents;
     private final PeakReports peaks;
@@ -92,6 +92,7 @@ final class FencedLoop implements Closeable {
         this.options = options;
         this.source = source;
         this.config = new AtomicReference<>(first);
+        this.attempts = new Attempts(config::get);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
         this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths),

@@ -1,17 +1,39 @@
 package org.quorate.fenced;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.Reason;
+import org.quorate.fencing.HoldOff;
 
 class AttemptsTest {
     private static final NodeName VICTIM = new NodeName("n3");
-    private final Attempts attempts = new Attempts();
+    private final Attempts attempts = new Attempts(() -> ClusterConfig.read("""
+            <cluster name="c" config_version="1">
+              <clusternodes><clusternode name="n3" nodeid="3"><fence>
+                <method name="a"><device name="board"/></method>
+                <method name="b"><device name="left"/><device name="right"/><device name="left"/></method>
+              </fence></clusternode></clusternodes>
+              <fencedevices>
+                <fencedevice name="board" agent="fence_ilo"/>
+                <fencedevice name="left" agent="fence_apc"/><fencedevice name="right" agent="fence_apc"/>
+              </fencedevices>
+            </cluster>""".getBytes(UTF_8)).config().orElseThrow());
+
+    @Test
+    void namesTheDevicesOfTheMethodThatRuns() {
+        attempts.follow(new FenceEffect.RunMethod(1, new NodeId(3), VICTIM, 2, 1, Reason.FAILED, HoldOff.NO, false));
+        assertThat(attempts.all()).map(FenceReply.Attempt::step)
+                .containsExactly("attempt 1 runs method 2 (left, right)");
+    }
 
     @Test
     void keepsTheAgentsErrorUntilTheNodeIsNoVictim() {
