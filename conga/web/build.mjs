@@ -52,7 +52,11 @@ console.log(`Script of the first page: ${bytes} bytes with gzip`);
 if (bytes > FIRST_PAGE_BYTES) fail(`The budget is ${FIRST_PAGE_BYTES} bytes.`);
 
 const subjects = readdirSync('src/zh').filter((file) => file.endsWith('.json'));
-const chinese = Object.assign({}, ...subjects.map((file) => JSON.parse(read(`src/zh/${file}`))));
+const chinese = {};
+for (const [text, translation] of subjects.flatMap((file) => Object.entries(JSON.parse(read(`src/zh/${file}`))))) {
+  if (chinese[text]) fail(`src/zh/ has this twice: ${text}`);
+  chinese[text] = translation;
+}
 const texts = readdirSync('src', { recursive: true })
   .filter((file) => /\.tsx?$/.test(file))
   .flatMap((file) => [...read(`src/${file}`).matchAll(/\bt\(\s*'([^']+)'/g)].map((match) => match[1]));

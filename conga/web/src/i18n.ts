@@ -45,6 +45,17 @@ const timeFormat = computed(
 
 export const formatTime = (ms: number) => (ms ? timeFormat.value.format(ms) : '');
 
+export const formatDay = (ms: number) =>
+  new Date(ms).toLocaleDateString(language.value, { month: 'short', day: 'numeric' });
+
+/** A length of time, in one unit. */
+export function formatDuration(ms: number) {
+  const rounded = (unitMs: number) => Math.round((10 * ms) / unitMs) / 10;
+  if (ms > 0 && ms < 100) return t('{0} ms', Math.round(ms));
+  if (ms < 120_000) return t('{0} s', rounded(1000));
+  return ms < 7_200_000 ? t('{0} min', rounded(60_000)) : t('{0} h', rounded(3_600_000));
+}
+
 export function formatBytes(bytes: number) {
   const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   return `${Math.round(bytes / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;

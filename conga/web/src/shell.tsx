@@ -4,11 +4,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { ClusterPage, type Page } from './cluster-page';
 import { formatTime, language, setLanguage, t, toggleTheme } from './i18n';
 import { isAlarm } from './model/health';
-import { Activity, describeTask } from './pages/activity';
 import { Clusters, ClusterWizard } from './pages/clusters';
 import { Domains } from './pages/domains';
+import { describeTask } from './pages/events';
 import { Fencing } from './pages/fencing';
 import { Versions } from './pages/history';
+import { onDemand } from './pages/later';
 import { Login, PasswordAgain } from './pages/login';
 import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
@@ -23,7 +24,7 @@ import { draft, pendingEdits } from './state/draft';
 import { heardAt, isStale, live } from './state/live';
 import { clusterName, link, pageName } from './state/router';
 import { ask, Dialog, openDialog } from './ui/dialog';
-import { Button, Icon, Loaded, Note, type Parent, State } from './ui/parts';
+import { Button, Icon, Note, type Parent, State } from './ui/parts';
 
 const page = (path: string, label: string, icon: string, View: Page['View'], needs?: Page['needs']): Page => ({
   path,
@@ -33,18 +34,14 @@ const page = (path: string, label: string, icon: string, View: Page['View'], nee
   needs,
 });
 
-const loadPages = () => import('./pages/on-demand');
-
-const onDemand = (name: keyof Awaited<ReturnType<typeof loadPages>>) => () => (
-  <Loaded from={loadPages}>{({ [name]: View }) => <View />}</Loaded>
-);
-
 /** Made once, because a new component would lose the page's state. */
 const ON_DEMAND = {
   Account: onDemand('Account'),
+  Activity: onDemand('Activity'),
   Audit: onDemand('Audit'),
   Certificate: onDemand('Certificate'),
   Logs: onDemand('Logs'),
+  Margins: onDemand('Margins'),
   Quorum: onDemand('Quorum'),
   Resources: onDemand('Resources'),
   Review: onDemand('Review'),
@@ -72,7 +69,8 @@ function navigation(): Page[][] {
     [
       page('', t('Overview'), 'overview', Overview),
       page('topology', t('Topology'), 'topology', ON_DEMAND.Topology),
-      page('activity', t('Activity'), 'activity', Activity),
+      page('activity', t('Activity'), 'activity', ON_DEMAND.Activity),
+      page('margins', t('Margins'), 'margin', ON_DEMAND.Margins),
       page('logs', t('Logs'), 'search', ON_DEMAND.Logs),
     ],
     [

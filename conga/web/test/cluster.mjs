@@ -246,7 +246,8 @@ async function operatesSeveralNodes() {
   await row(/amcluster3.*Version 4, differs/);
   await fill({ 'Select amcluster2': true, 'Select amcluster3': true });
   await press('Reboot…');
-  await see('Quorum is lost', dialog);
+  await see('One at a time', dialog);
+  await see(/^amcluster3 .*(Moves|Nothing moves)/, dialog);
   await press('Cancel');
   await confirm('Drain');
   await row(/amcluster2 member drained/);

@@ -56,7 +56,7 @@ async function buildsAListOfDependencies() {
 
 async function namesTheCluster() {
   await open('Settings');
-  await see('Add logging');
+  await see('Change logging settings');
   assert.doesNotMatch(await page.getByRole('main').innerText(), /gfs_controld|clvmd/);
   await fill({ name: 'AMHA', alias: 'AMHA', post_fail_delay: '0', post_join_delay: '3' });
   await inspect('settings');

@@ -68,6 +68,23 @@ async function warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice() {
   assert.doesNotMatch(await page.getByRole('main').innerText(), /could not fence/);
 }
 
+async function showsTheRecordAndTheMarginsInChinese() {
+  page.setDefaultTimeout(30_000);
+  await press('中文');
+  await open('动态');
+  await page.getByRole('link', { name: /^cluster.conf 版本 2 已生效.*ann/ }).click();
+  await see(/web 已在 amcluster\d 上运行/, page.locator('.events'));
+  await open('余量');
+  await page.getByRole('heading', { name: /^资源代理：web script:worker-web start/ }).waitFor();
+  await inspect('margins-zh');
+}
+
 const sawNoEnglish = () => assert.deepEqual([...english], []);
 
-await scenario(createsAPair, followsTheStartPage, warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice, sawNoEnglish);
+await scenario(
+  createsAPair,
+  followsTheStartPage,
+  warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice,
+  showsTheRecordAndTheMarginsInChinese,
+  sawNoEnglish,
+);

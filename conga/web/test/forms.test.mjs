@@ -76,7 +76,7 @@ test('the translated findings are still worded so in the sources', () => {
   const phrases = templates
     .filter((template) => !template.includes('exit status'))
     .flatMap(model.fixedParts)
-    .flatMap((part) => part.split(/ is not |: | device $/));
+    .flatMap((part) => part.split(/ is not |: | (?:device|on) $/));
   assert.deepEqual(
     phrases.filter((phrase) => !sources.includes(phrase)),
     [],

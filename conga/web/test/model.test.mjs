@@ -3,7 +3,18 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cluster, edited, element, load } from './trees.mjs';
 
-const model = await load('tree', 'conversions', 'moves', 'resources', 'diff', 'events', 'places', 'listing');
+const model = await load(
+  'tree',
+  'conversions',
+  'moves',
+  'resources',
+  'diff',
+  'events',
+  'places',
+  'listing',
+  'reboot',
+  'incident',
+);
 
 const cman = (...rest) => element('cman', ...rest);
 const multicast = (attributes) => element('multicast', attributes);
@@ -150,3 +161,56 @@ for (const [kind, root, base, active, listed] of [
     const describe = (one) => [model.nameOf(one), model.absenceOf(draft, one)].join(' ').trim();
     assert.equal(model.listing(draft, model.nodesOf).map(describe).join(', '), listed);
   });
+
+for (const [why, action, steps] of [
+  [
+    'the task, the join and rgmanager',
+    'reboot-and-wait',
+    'running up member,- down offline,succeeded up offline,succeeded up joining,succeeded up member',
+  ],
+  ['the absence of a node with an older ricci', 'reboot', 'succeeded up member,- down offline,succeeded up member'],
+]) {
+  test(`a reboot waits for ${why}`, () => {
+    const states = steps.split(',').map((step) => {
+      const [task, ricci, node] = step.split(' ');
+      return {
+        tasks: task === '-' ? [] : [{ task: { id: 'a', state: task } }],
+        agents: { n1: ricci === 'up' ? '' : 'silent' },
+        status: {
+          nodes: [{ name: 'n1', state: node === 'offline' ? node : 'member', rgmanager: node === 'member' }],
+          services: [],
+          instances: [],
+        },
+      };
+    });
+    const isBack = model.returnOf('n1', states[0], { id: 'a', operation: { action } });
+    assert.equal(states.findIndex(isBack), states.length - 1);
+  });
+}
+
+test('draws a failover from the last heartbeat to the last start, without the word of the lost side', () => {
+  const event = (atMs, kind, seer, values) => ({ atMs, kind, seenBy: [seer], values });
+  const incident = {
+    kind: 'node-lost',
+    subjects: ['b'],
+    events: [
+      event(4000, 'node-suspected', 'a', { node: 'b', silentMillis: 3000 }),
+      event(4100, 'node-lost', 'a', { node: 'b' }),
+      event(4150, 'node-suspected', 'c', { node: 'b', silentMillis: 3100 }),
+      event(4200, 'node-lost', 'b', { node: 'a' }),
+      event(6000, 'node-fenced', 'a', { node: 'b', how: 'agent' }),
+      event(900_000, 'node-joined', 'a', { node: 'b' }),
+    ],
+    outages: [{ service: 'service:web', from: 'b', to: 'a', beganMs: 1000, endedMs: 7000 }],
+  };
+  assert.deepEqual(
+    [model.beginningOf(incident), model.endOf(incident, false), model.endOf(incident, true)],
+    [1000, 7000, 900_000],
+  );
+  assert.deepEqual(
+    model
+      .incidentLanes(incident, 0, 8000)
+      .map(({ name, spans }) => `${name}: ${spans.map((one) => `${one.fromMs} ${one.text}`).join(', ')}`),
+    ['b: 0 member, 1000 silent, 4100 lost, 6000 fenced, 900000 member', 'web: 0 b, 1000 down for 6 s, 7000 a'],
+  );
+});

@@ -7,15 +7,27 @@ import { confirm, idle, importCluster, inBothLanguages, installScripts, script, 
 const state = (service) => sh(1, `clustat -x -s ${service} | grep -o 'state_str="[a-z]*"'`);
 
 async function showsReplicasAndTheirFollower() {
-  await installScripts([1, 2, 3], 'pair');
+  await installScripts([1, 2, 3], 'pair', 'front');
   await update(
     2,
-    `s,</rm>,<service name="pair" instances="all">${script('pair')}<primary/></service><service name="app" with="pair"/>&,`,
+    `s,</rm>,<service name="pair" instances="all">${script('pair')}<primary>${script('front')}</primary></service><service name="app" with="pair"/>&,`,
   );
   await see('Services running: 3 of 3');
   await heading('All is well');
+  await see(/amcluster\d has not been the primary of pair/);
+  await open('Topology');
+  await page.locator('.chip', { hasText: 'pair replica' }).nth(1).waitFor();
+  await inBothLanguages('ties/topology');
+  await open('Nodes');
+  for (const number of [1, 2, 3]) await row(new RegExp(`amcluster${number} member [1-3] `));
+  await open('Resources');
+  await row(/^front Init script pair/);
+  await open('Services');
+  await row(/pair started amcluster\d \(primary\), amcluster\d \(replica\).* pair, front$/);
+  await inBothLanguages('ties/services');
   await open('Services', 'pair');
   await row(/^amcluster\d replica yes/);
+  await see('started', page.locator('.branch', { hasText: 'front' }));
   await see('Followed by');
   await inBothLanguages('ties/healthy', true);
 }

@@ -41,7 +41,7 @@ export async function predictsFailures() {
   await page.setViewportSize({ width: 1360, height: 800 });
 }
 
-/** While amcluster2 and amcluster3 are in maintenance. */
+/** While amcluster2 and amcluster3 are drained. */
 export async function offersNoNodeThatCannotTakeTheService() {
   await open('Overview');
   await row(/^web amcluster1 started cannot take it cannot take it/);
@@ -49,6 +49,6 @@ export async function offersNoNodeThatCannotTakeTheService() {
   await press('started', board);
   await press('Move…');
   await see('would fail', dialog);
-  await see('amcluster2 cannot take it: in maintenance', dialog);
+  await see('amcluster2 cannot take it: drained', dialog);
   await press('Close');
 }

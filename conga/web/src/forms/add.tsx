@@ -35,12 +35,17 @@ const RequiredFields = ({ form }: { form: Form }) => (
   </>
 );
 
+/** Every cluster has what these sections describe. Without them, it has the default settings. */
+const ALWAYS_THERE = ['cman', 'totem', 'fence_daemon', 'dlm', 'logging', 'rm'];
+
 export function AddButton({ parent, form, kind }: { parent: Tree; form: Form; kind?: string }) {
   // An unfence section does nothing without a device that it switches on.
   const [names, asked, fixed]: [string, Form, Attributes] =
     form.name === 'unfence' ? ['unfence/device', form.children[0], { action: 'on' }] : [form.name, form, {}];
   const add = (values: Attributes) => applyEdits(addElement(parent, names, { ...values, ...fixed }).edits);
-  const title = t('Add {0}', labelOf(form.name));
+  const title = ALWAYS_THERE.includes(form.name)
+    ? t('Change {0} settings', labelOf(form.name))
+    : t('Add {0}', labelOf(form.name));
   return asked.fields.some(isRequired) ? (
     <Button
       kind={kind}

@@ -58,6 +58,7 @@ export const nodeState = ({ problems, agents }: ClusterState, { name, state }: C
   state !== 'member' && agents[name] !== '' && problems.some((one) => one.kind === 'minority') ? 'unknown' : state;
 
 function pageOf({ kind, subject }: HealthProblem, { services }: Status) {
+  if (kind.endsWith('-margin')) return ['margins'];
   if (services.some((one) => one.name === subject)) return ['services', subject];
   if (subject) return ['nodes', subject];
   return [
@@ -75,7 +76,10 @@ export const problemsOf = (state: ClusterState, notices = false): Problem[] =>
       const names = one.kind === 'service-busy' ? [one.names[0], t(one.names[1])] : one.names;
       return {
         ...one,
-        title: translate('problem.' + one.kind, names) ?? one.title,
+        title:
+          translate('problem.' + one.advice, [...names, ...one.related]) ??
+          translate('problem.' + one.kind, names) ??
+          one.title,
         remedy: translate('remedy.' + one.advice, [...names, ...one.related]) ?? one.remedy,
         tone: toneOf(one.severity),
         page: pageOf(one, state.status),

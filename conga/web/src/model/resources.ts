@@ -1,7 +1,18 @@
 // The resources of a service: their order, and the change between private and shared.
 import { type Attributes, type Edit, type Form, type Tree } from '../types';
 import { branchesOf, moveTo } from './moves';
-import { addElement, descendants, findAll, named, nameOf, referencesTo, rootOf, servicesOf, set } from './tree';
+import {
+  addElement,
+  descendants,
+  findAll,
+  named,
+  nameOf,
+  ownerOf,
+  referencesTo,
+  rootOf,
+  servicesOf,
+  set,
+} from './tree';
 
 /** The resources below a parent, in the order in which rgmanager starts or stops them. */
 export function runOrder(parent: Tree, operation: 'start' | 'stop', types: Form[]): Tree[] {
@@ -23,6 +34,17 @@ export function pathOfUse(use: Tree, types: Form[]): string {
   const primary = types.find((type) => type.name === use.name)?.fields.find((one) => one.traits.includes('primary'));
   const own = `${use.name}:${use.attributes.ref ?? use.attributes[primary?.name ?? 'name']}`;
   return use.parent!.name === 'rm' ? own : `${pathOfUse(use.parent!, types)}/${own}`;
+}
+
+/**
+ * A resource's state among those that rgmanager reports. In a service with a primary, it nests the resources below
+ * `<primary>` in those that it promotes, so only the last part of the path is the same as in cluster.conf.
+ */
+export function stateOfUse(use: Tree, types: Form[], states: { path: string; state: string }[]) {
+  const path = pathOfUse(use, types);
+  const own = path.slice(pathOfUse(use.parent!, types).length);
+  const moved = findAll(ownerOf(use), 'primary').length > 0;
+  return states.find((one) => (moved ? one.path.endsWith(own) : one.path === path))?.state;
 }
 
 /** Attributes that begin with __ belong to a use, not to the resource. */

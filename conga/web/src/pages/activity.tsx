@@ -1,91 +1,46 @@
-// Events as lanes and as a table, and the tasks of all users.
-import { formatTime, t } from '../i18n';
+// The cluster's incidents, its changes of state as lanes and as a table, and the tasks of all users.
+import { type IncidentsEntry } from '../api-types';
+import { compareNames, t } from '../i18n';
+import { groupBy } from '../model/groups';
 import { availability, clipEvents, failuresAndMoves } from '../model/events';
 import { toneOf } from '../model/health';
+import { valuesOf } from '../model/recorded';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
 import { live } from '../state/live';
-import { clusterName, link, useQuery } from '../state/router';
-import { type ClusterEvent, type Task } from '../types';
+import { clusterName, link, route, useQuery } from '../state/router';
+import { type ClusterEvent } from '../types';
 import { Check, Choice } from '../ui/dialog';
+import { Lanes } from '../ui/lanes';
 import { Filter, Head, Loaded, Section, State, Table, Time, useOptional } from '../ui/parts';
-import { describeCommand } from './command';
+import { describeTask, EventTable, subjectOf } from './events';
+import { IncidentPage, IncidentTable, loadIncidents, recordVersion, Unanswered } from './incident';
 
-const MOST_LANES = 24;
 const HOUR_MS = 3_600_000;
 
 const loadEvents = () => api<ClusterEvent[]>('GET', inCluster('/events'));
 
-const subjectOf = (event: ClusterEvent) =>
-  shortName(event.subject) || (event.kind === 'config' ? t('Configuration') : t('Quorum'));
-
-export const describeTask = ({ operation, command }: Task) =>
-  command.length
-    ? describeCommand(command)
-    : [t(operation.action), shortName(operation.subject), operation.target && '→ ' + operation.target].join(' ');
-
-export const EventTable = ({ events }: { events: ClusterEvent[] }) => (
-  <Table
-    heads={[t('Time'), t('Subject'), t('State'), t('Node')]}
-    items={events}
-    row={(event) => [
-      <Time ms={event.atMs} />,
-      subjectOf(event),
-      event.kind === 'config' ? `${t('Version')} ${event.state}` : <State word={event.state} />,
-      event.node,
-    ]}
-  />
-);
-
-function Lanes({ events, label }: { events: ClusterEvent[]; label: string }) {
+function StateLanes({ events, label }: { events: ClusterEvent[]; label: string }) {
   const states = events.filter((event) => event.kind !== 'config').reverse();
   if (!states.length) return null;
-  const start = states[0].atMs;
-  const end = Math.max(Date.now(), states.at(-1)!.atMs + 1000);
-  const words = [...new Set(states.map((event) => event.state))];
-  const percent = (ms: number) => (100 * ms) / (end - start) + '%';
-  const lane = (subject: string) =>
-    states
-      .filter((event) => subjectOf(event) === subject)
-      .map((event, index, all) => (
-        <rect
-          class={toneOf(event.state)}
-          x={percent(event.atMs - start)}
-          width={percent(Math.max(0, (all[index + 1]?.atMs ?? end) - event.atMs))}
-          height="100%"
-        >
-          <title>{`${formatTime(event.atMs)} ${t(event.state)} ${event.node}`}</title>
-        </rect>
-      ));
-  return (
-    <div class="lanes" role="img" aria-label={label}>
-      {[...new Set(states.map(subjectOf))].slice(0, MOST_LANES).map((subject) => (
-        <>
-          <span>{subject}</span>
-          <svg>{lane(subject)}</svg>
-        </>
-      ))}
-      <span />
-      <div class="ends">
-        <Time ms={start} />
-        <Time ms={end} />
-      </div>
-      <span />
-      <div class="legend">
-        {[...new Set(words.map(toneOf))].map((tone) => (
-          <span>
-            <svg>
-              <rect class={tone} width="100%" height="100%" />
-            </svg>
-            {words
-              .filter((word) => toneOf(word) === tone)
-              .map((word) => t(word))
-              .join(', ')}
-          </span>
-        ))}
-      </div>
-    </div>
-  );
+  const toMs = Math.max(Date.now(), states.at(-1)!.atMs + 1000);
+  const rank = ([name, [{ kind }]]: [string, ClusterEvent[]]) =>
+    `${['quorum', 'node', 'service'].indexOf(kind)} ${name}`;
+  const lanes = groupBy(states, subjectOf)
+    .sort((a, b) => compareNames(rank(a), rank(b)))
+    .map(([name, own]) => ({
+      name,
+      spans: own
+        .map(({ atMs, state, node }, at) => ({
+          fromMs: atMs,
+          toMs: own[at + 1]?.atMs ?? toMs,
+          tone: toneOf(state),
+          state: t(state),
+          text: state === 'started' ? node : t(state),
+        }))
+        .filter((one) => one.toMs > one.fromMs),
+    }));
+  return <Lanes {...{ label, lanes, toMs }} fromMs={states[0].atMs} />;
 }
 
 export function ServiceHistory({ name }: { name: string }) {
@@ -104,11 +59,11 @@ export function ServiceHistory({ name }: { name: string }) {
         </a>
       }
     >
-      <Lanes label={t('Activity')} events={events} />
+      <StateLanes label={t('Activity')} events={events} />
       {share >= 0 && (
         <p>
           {t(
-            'As far as the console saw, it ran {0} % of the time in which it was enabled.',
+            'As far as the record goes, it ran {0} % of the time in which it was enabled.',
             Math.floor(share * 10_000) / 100,
           )}
         </p>
@@ -117,14 +72,35 @@ export function ServiceHistory({ name }: { name: string }) {
   ) : null;
 }
 
-export function Activity() {
+function IncidentList({ filter, hours, faults }: { filter: string; hours: number; faults: boolean }) {
+  const query = `?seconds=${hours ? Math.round(hours * 3600) : ''}&faults=${faults}`;
+  const names = ({ subjects, events }: IncidentsEntry) =>
+    [...subjects, ...events.map(valuesOf).flatMap((one) => [one.node, one.service, one.subject])].join(' ');
+  return (
+    <Section title={t('Incidents')}>
+      <Loaded from={() => loadIncidents(query)} version={query + recordVersion()}>
+        {({ all, unanswered }) => (
+          <>
+            <IncidentTable incidents={all.filter((one) => names(one).toLowerCase().includes(filter))} />
+            <Unanswered nodes={unanswered} />
+          </>
+        )}
+      </Loaded>
+    </Section>
+  );
+}
+
+export const Activity = () =>
+  route.value[3] ? <IncidentPage key={route.value[3]} id={route.value[3]} /> : <AllActivity />;
+
+function AllActivity() {
   const [filter, setFilter] = useQuery('filter');
   const [hours, setHours] = useQuery('hours');
   const [only, setOnly] = useQuery('only');
   const fromMs = Number(hours) ? Date.now() - Number(hours) * HOUR_MS : 0;
   return (
     <>
-      <Head title={t('Activity')} lead={t('What the console has seen while it was running.')}>
+      <Head title={t('Activity')} lead={t('What has happened, as the nodes have recorded it.')}>
         <a class="button" href={'/api/v1' + inCluster('/events')} download={clusterName.value + '-events.json'}>
           {t('Export {0}', 'JSON')}
         </a>
@@ -154,10 +130,14 @@ export function Activity() {
         {(all) => {
           const events = all.filter((event) => subjectOf(event).toLowerCase().includes(filter));
           return (
-            <>
-              <Lanes label={t('Timeline. The table below has the same events.')} events={clipEvents(events, fromMs)} />
+            <div class="stack">
+              <StateLanes
+                label={t('Timeline. The table below has the same events.')}
+                events={clipEvents(events, fromMs)}
+              />
+              <IncidentList filter={filter} hours={Number(hours)} faults={!!only} />
               <div class="halves even">
-                <Section title={t('Events')}>
+                <Section title={t('Changes of state')}>
                   <EventTable
                     events={(only ? failuresAndMoves(events) : events).filter((event) => event.atMs >= fromMs)}
                   />
@@ -170,7 +150,9 @@ export function Activity() {
                       <Time ms={task.atMs} />,
                       <details>
                         <summary>{describeTask(task)}</summary>
-                        <pre>{task.output}</pre>
+                        <pre>
+                          <code>{task.output}</code>
+                        </pre>
                       </details>,
                       task.by,
                       <State word={task.state} />,
@@ -178,7 +160,7 @@ export function Activity() {
                   />
                 </Section>
               </div>
-            </>
+            </div>
           );
         }}
       </Loaded>

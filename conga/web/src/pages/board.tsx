@@ -11,6 +11,7 @@ import { useForecast, usePlaces } from '../state/what-if';
 import { type ClusterNode, type Instance, type Service, type Status } from '../types';
 import { ask, Dialog } from '../ui/dialog';
 import { Button, NodeGrid, State, usePaging } from '../ui/parts';
+import { reasonOn } from './command';
 import { FencingCells } from './fencing';
 import { askToPlace, isMovable, NodeActions, NodeOrders, ServiceActions } from './operations';
 import { Verdict, WhatIf } from './what-if';
@@ -166,7 +167,7 @@ function instanceSeat(service: Service, instance?: Instance) {
   return takenSeat(
     service,
     state,
-    note || (score && t('score {0}', score)),
+    (state === 'stopped' ? reasonOn(instance.node, note) : note) || (score && t('score {0}', score)),
     /replica|stopped/.test(state) ? 'may' : 'here',
     instanceTone(instance),
   );
@@ -178,7 +179,7 @@ function seat(service: Service, state: string, node: ClusterNode, places?: Predi
     return (service.owner || service.lastOwner) === node.name && takenSeat(service, state, t('may still be running'));
   if (service.owner === node.name) return takenSeat(service, state);
   if (!places || node.state !== 'member') return null;
-  if (!places.nodes.includes(node.name)) return forbiddenSeat(places.barred[node.name]);
+  if (!places.nodes.includes(node.name)) return forbiddenSeat(reasonOn(node.name, places.barred[node.name]));
   if (!isMovable(service, state)) return <div class="seat may free">{t('stands by')}</div>;
   const verb = service.owner ? t('Move here…') : t('Start here…');
   return (

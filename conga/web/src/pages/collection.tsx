@@ -14,6 +14,8 @@ interface Kind extends Parent {
   title: string;
   lead: string;
   elements: Tree[];
+  /** What to say if there is no element. */
+  empty?: string;
   addLabel: string;
   addDialog: ComponentChildren;
   actions?: ComponentChildren;
@@ -39,6 +41,7 @@ export function Collection({
   title,
   lead,
   elements,
+  empty,
   addLabel,
   addDialog,
   actions,
@@ -88,7 +91,7 @@ export function Collection({
         heads={[t('Name'), ...heads]}
         items={shown}
         row={(one) => [label(one), ...row(one)]}
-        empty={filter ? t('Nothing matches the filter.') : undefined}
+        empty={filter ? t('Nothing matches the filter.') : empty}
       />
       {ticked.length > 0 && (
         <div class="actions bulk" role="group" aria-label={t('Selected')}>

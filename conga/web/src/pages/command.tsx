@@ -6,7 +6,7 @@ import { lineOf } from '../model/commands';
 import { problemsOf } from '../model/health';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
-import { live, serviceStatus } from '../state/live';
+import { live, nodeStatus, serviceStatus } from '../state/live';
 import { succeeded } from '../state/tasks';
 import { usePlaces } from '../state/what-if';
 import { type Attributes, type Task } from '../types';
@@ -114,6 +114,9 @@ export const OverrideWarnings = () => (
   </>
 );
 
+/** Why a node takes no service. rgmanager has RHCS's word for a drain, and the console has that of `quorate`. */
+export const reasonOn = (node: string, why = '') => (nodeStatus(node)?.maintenance ? t('drained') : why);
+
 /** The fields of an order's choices, and the words that they add. */
 function useChoices({ choices = [], placed }: Order) {
   const [picked, setPicked] = useState(choices.map(() => 0));
@@ -135,7 +138,7 @@ function useChoices({ choices = [], placed }: Order) {
         serviceStatus(own.service)?.owner &&
         Object.entries(own.barred).map(([name, why]) => (
           <p class="help">
-            {name} {t('cannot take it')}: <code>{why}</code>
+            {name} {t('cannot take it')}: <code>{reasonOn(name, why)}</code>
           </p>
         ))}
       {choices.map(({ label, options }, at) => (

@@ -8,7 +8,16 @@ import { titleOf, wordsFor } from '../forms/labels';
 import { fieldsOf, isIgnored } from '../forms/schema';
 import { t } from '../i18n';
 import { duplicateResources } from '../model/resources';
-import { descendants, findAll, formPageOf, nameOf, ownerOf, referencesTo, resourcesOf } from '../model/tree';
+import {
+  descendants,
+  findAll,
+  formPageOf,
+  nameOf,
+  ownerOf,
+  referencesTo,
+  resourcesOf,
+  servicesOf,
+} from '../model/tree';
 import { catalogue, draftRoot } from '../state/draft';
 import { live } from '../state/live';
 import { useQuery } from '../state/router';
@@ -25,6 +34,7 @@ export const Resources = () => (
     title={t('Resources')}
     lead={t('Defined once here, and used by name in services.')}
     elements={resourcesOf(draftRoot())}
+    empty={t('No resource is shared.')}
     addLabel={t('Add resource')}
     addDialog={<AddResource />}
     heads={[t('Type'), t('Used by')]}
@@ -35,8 +45,25 @@ export const Resources = () => (
       <ServiceLinks elements={[...new Set(referencesTo(one).map(({ from }) => ownerOf(from)))]} />,
     ]}
     actions={<Button onClick={() => ask(<Duplicates />)}>{t('Find duplicates')}</Button>}
-  />
+  >
+    <PrivateResources />
+  </Collection>
 );
+
+function PrivateResources() {
+  const own = servicesOf(draftRoot())
+    .flatMap(descendants)
+    .filter((one) => one.name !== 'action' && !one.attributes.ref && nameOf(one));
+  return own.length ? (
+    <Section title={t('Defined inside a service')}>
+      <Table
+        heads={[t('Name'), t('Type'), t('Used by')]}
+        items={own}
+        row={(one) => [nameOf(one), titleOf(one.name), <ServiceLinks elements={[ownerOf(one)]} />]}
+      />
+    </Section>
+  ) : null;
+}
 
 const Duplicates = () => (
   <Dialog title={t('Find duplicates')}>

@@ -15,7 +15,7 @@ import {
   shortName,
 } from '../model/tree';
 import { activeRoot, listed } from '../state/draft';
-import { live, nodeStatus } from '../state/live';
+import { live, nodeStatus, seats } from '../state/live';
 import { clusterName, link } from '../state/router';
 import { type Tree } from '../types';
 import { ask } from '../ui/dialog';
@@ -26,13 +26,14 @@ import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
 import { BulkNodeActions, isPaused, NodeActions, NodeOrders, StartButton } from './operations';
 import { problems } from './overview';
+import { withRole } from './running';
 import { Loss } from './what-if';
 
 const methodsOf = (node: Tree) =>
   findAll(node, 'fence/method')
     .map((method) => [...new Set(method.children.map(nameOf))].join(' + '))
     .join(', ');
-const runningOn = (name: string) => live.value?.status.services.filter((service) => service.owner === name) ?? [];
+const runningOn = (name: string) => seats.value.filter((one) => one.node === name);
 
 function stateOf(name: string) {
   if (!live.value) return undefined;
@@ -150,8 +151,8 @@ function NodeDetail({ element, children }: Parent & { element: Tree }) {
               t('Services'),
               runningOn(name).length ? (
                 <div class="actions">
-                  {runningOn(name).map((one) => (
-                    <a href={link('services', one.name)}>{shortName(one.name)}</a>
+                  {runningOn(name).map(({ service, role }) => (
+                    <a href={link('services', service.name)}>{withRole(shortName(service.name), role)}</a>
                   ))}
                 </div>
               ) : (

@@ -1,8 +1,11 @@
 // The pages that are loaded when one of them is opened, so that the first page stays small.
 export { Account, Audit, Users } from './access';
+export { Activity, ServiceHistory } from './activity';
 export { Certificate } from './certificate';
 export { Quorum, Resources, Settings } from './configuration';
+export { LatestFault } from './incident';
 export { Logs } from './logs';
+export { Margins } from './margins';
 export { Review } from './review';
 export { Source } from './source';
 export { Start } from './start';

@@ -13,7 +13,7 @@ import { ask, Dialog } from '../ui/dialog';
 import { Button, State } from '../ui/parts';
 import { ConnectNode } from './clusters';
 import { askToRun, CommandButton, type Order, OverrideWarnings } from './command';
-import { useReboot } from './what-if';
+import { RebootButton } from './reboot';
 
 const PERMISSIONS = { node: 'NODE', cluster: 'NODE', fence: 'FENCE', daemon: 'NODE' };
 
@@ -30,7 +30,6 @@ interface Operation {
 }
 
 function Confirm({ group, action, subjects, verb, outcome, machine, checked }: Operation) {
-  const consequences = useReboot(action === 'reboot' ? subjects : []);
   const cancelled = useRef(false);
   useLayoutEffect(() => () => void (cancelled.current = true), []);
   async function start() {
@@ -48,14 +47,13 @@ function Confirm({ group, action, subjects, verb, outcome, machine, checked }: O
   return (
     <Dialog
       title={[verb, subjects.map(shortName).join(', ')].filter(Boolean).join(': ')}
-      verb={consequences.ready ? verb : undefined}
+      verb={verb}
       onSubmit={start}
-      danger={/confirm|reboot|stop/.test(action)}
+      danger={/confirm|stop/.test(action)}
       typed={group === 'fence' ? checked || shortName(subjects[0]) : undefined}
     >
       {outcome && <p>{outcome}</p>}
-      {/^(reboot|daemon-start)$/.test(action) && <OverrideWarnings />}
-      {consequences.view}
+      {action === 'daemon-start' && <OverrideWarnings />}
       <p class="muted">
         {t('In a shell:')} <code>{subjects.map((one) => commandOf(action, one, machine)).join(' && ')}</code>
       </p>
@@ -178,15 +176,12 @@ export function StartButton({ names, label }: { names: string[]; label?: string 
 
 export function BulkNodeActions({ names }: { names: string[] }) {
   const subjects = names.filter((name) => live.value!.agents[name] === '');
-  const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
-    <OperationButton {...{ subjects, group, action, verb, outcome }} />
-  );
   return subjects.length ? (
     <>
       <StartButton names={subjects} />
       <CommandButton commands={subjects.map((name) => ['node', 'drain', name])} />
       <CommandButton commands={subjects.map((name) => ['stop', name])} />
-      {offer('node', 'reboot', t('Reboot'), '')}
+      <RebootButton names={subjects} />
     </>
   ) : null;
 }
@@ -222,9 +217,6 @@ export const ConfirmOff = ({ name }: { name: string }) =>
 
 export function NodeActions({ name }: { name: string }) {
   const node = nodeStatus(name);
-  const offer = (group: Operation['group'], action: string, verb: string, outcome: ComponentChildren) => (
-    <OperationButton subjects={[name]} {...{ group, action, verb, outcome }} />
-  );
   const member = node?.state === 'member';
   const reachable = live.value!.agents[name] === '';
   return (
@@ -238,7 +230,7 @@ export function NodeActions({ name }: { name: string }) {
       <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
       <CommandButton commands={[[isPaused(name) ? 'resume' : 'pause', name]]} />
       {reachable && member && <CommandButton commands={[['stop', name]]} />}
-      {reachable && offer('node', 'reboot', t('Reboot'), '')}
+      {reachable && <RebootButton names={[name]} />}
       <CommandButton commands={[['node', 'fence', name]]} />
       <ConfirmOff name={name} />
     </>

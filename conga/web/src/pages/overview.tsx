@@ -6,11 +6,12 @@ import { isStale, live, now, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
 import { Age, Facts, Icon, Note, Section, useOptional, usePaging, Waiting } from '../ui/parts';
-import { EventTable } from './activity';
 import { Board } from './board';
 import { CommandButton } from './command';
+import { EventTable } from './events';
 import { LostNodeActions } from './fencing';
 import { loadVersions } from './history';
+import { Later } from './later';
 import { ServiceActions } from './operations';
 import { AbsentNodesButton } from './override';
 import { StartNote } from './start-offer';
@@ -68,6 +69,7 @@ export function Overview() {
           )}
           {!alarm && <StartNote />}
           {status.node && <Board status={status} />}
+          {!alarm && <Later part="LatestFault" />}
           {!alarm && (
             <Section title={t('Recent activity')} action={<a href={link('activity')}>{t('All activity')}</a>}>
               <EventTable events={events.slice(0, 10)} />

@@ -35,14 +35,14 @@ export function WatchdogProof({ node }: { node: string }) {
   return atMs ? <HasFenced atMs={atMs} /> : <NotFenced />;
 }
 
-/** When a service has last run on each node. */
-export function LastRuns({ service, owner }: { service: string; owner: string }) {
+/** When a service has last run on each node. For a service with a primary, only that role counts. */
+export function LastRuns({ service, owner, primary }: { service: string; owner: string; primary: boolean }) {
   const when = (node: string) => {
     const atMs = provenAt('service', service, node);
     return node === owner ? t('runs now') : atMs ? <Age ms={atMs} /> : t('not yet');
   };
   return (
-    <Section title={t('Last ran')}>
+    <Section title={primary ? t('Last ran as the primary') : t('Last ran')}>
       <Facts rows={(live.value?.status.nodes ?? []).map(({ name }) => [name, when(name)])} />
     </Section>
   );

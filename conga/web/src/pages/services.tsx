@@ -6,12 +6,13 @@ import { ElementTree } from '../forms/tree';
 import { formatBytes, formatTime, t } from '../i18n';
 import { instanceTone, serviceState } from '../model/health';
 import { branchesOf, type NestingRule } from '../model/moves';
-import { pathOfUse, runOrder } from '../model/resources';
+import { runOrder, stateOfUse } from '../model/resources';
 import {
   dependenciesOf,
   counterpart,
   descendants,
   domainOf,
+  findAll,
   fullName,
   namedBy,
   nameOf,
@@ -26,13 +27,14 @@ import { live, pollRound, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Explanation, type Tree } from '../types';
 import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
-import { ServiceHistory } from './activity';
 import { Collection, Detail, isDrafted } from './collection';
-import { CommandButton } from './command';
+import { CommandButton, reasonOn } from './command';
 import { describeDomain } from './domains';
+import { Later } from './later';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
 import { Explained, problems } from './overview';
 import { LastRuns } from './proofs';
+import { whereOf } from './running';
 
 function stateOf(element: Tree) {
   const service = serviceStatus(fullName(element));
@@ -44,6 +46,7 @@ const resourceNames = (service: Tree) =>
   descendants(service)
     .filter((part) => part.name !== 'action')
     .map(nameOf)
+    .filter(Boolean)
     .join(', ');
 
 export function Services() {
@@ -63,12 +66,12 @@ export function Services() {
   return (
     <Collection
       title={t('Services')}
-      lead={t('Each service runs on one node at a time.')}
+      lead={t('A service runs on one node at a time, unless it has instances.')}
       elements={listed(servicesOf)}
       actions={actions}
       bulk={live.value && ((ticked) => <BulkServiceActions names={ticked.map(fullName)} />)}
       keywords={(one) =>
-        [t(stateOf(one) ?? ''), serviceStatus(fullName(one))?.owner, one.attributes.domain, resourceNames(one)].join(
+        [t(stateOf(one) ?? ''), whereOf(serviceStatus(fullName(one))), one.attributes.domain, resourceNames(one)].join(
           ' ',
         )
       }
@@ -91,7 +94,7 @@ export function Services() {
                 {serviceStatus(fullName(one))?.frozen && <State word={t('paused')} tone="warn" />}
                 {serviceStatus(fullName(one))?.partial && <State word={t('partly failed')} tone="warn" />}
               </>,
-              serviceStatus(fullName(one))?.owner,
+              whereOf(serviceStatus(fullName(one))),
               serviceStatus(fullName(one))?.restarts,
               <Time ms={serviceStatus(fullName(one))?.sinceMs ?? 0} />,
             ]
@@ -126,7 +129,7 @@ function ServiceDetail({ element }: { element: Tree }) {
       state={state}
       actions={service && <ServiceActions service={service} />}
       lead={
-        service && state === 'started' ? t('Runs on {0} since {1}.', service.owner, formatTime(service.sinceMs)) : ''
+        service && state === 'started' ? t('Runs on {0} since {1}.', whereOf(service), formatTime(service.sinceMs)) : ''
       }
     >
       {problem && (
@@ -147,8 +150,14 @@ function ServiceDetail({ element }: { element: Tree }) {
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}
       {why && <Reasons why={why} service={fullName(element)} />}
-      {service && <LastRuns service={service.name} owner={state === 'started' ? service.owner : ''} />}
-      {service && <ServiceHistory name={service.name} />}
+      {service && (
+        <LastRuns
+          service={service.name}
+          owner={state === 'started' ? service.owner : ''}
+          primary={findAll(element, 'primary').length > 0}
+        />
+      )}
+      {service && <Later part="ServiceHistory" name={service.name} />}
       {domain && (
         <Section title={t('Failover domain')}>
           <p>{describeDomain(domain)}</p>
@@ -170,9 +179,7 @@ function ResourceTree({ top, states }: { top: Tree; states?: Explanation['resour
   const types = catalogue.value!.resources;
   const [starts, stops] = [runOrder(top, 'start', types), runOrder(top, 'stop', types)];
   function detail(use: Tree) {
-    const state = counterpart(use, activeRoot())
-      ? states?.find((one) => one.path === pathOfUse(use, types))?.state
-      : live.value && 'not applied';
+    const state = counterpart(use, activeRoot()) ? stateOfUse(use, types, states ?? []) : live.value && 'not applied';
     return (
       <>
         {state && <State word={state} tone={{ disabled: 'warn', stopped: 'off' }[state]} />}
@@ -211,7 +218,7 @@ function Instances({ service }: { service: string }) {
           one.role === 'replica' && t(one.canTakeOver ? 'yes' : 'no'),
           one.score,
           one.lagBytes >= 0 && formatBytes(one.lagBytes),
-          one.note && <code>{one.note}</code>,
+          one.note && <code>{one.state === 'stopped' ? reasonOn(one.node, one.note) : one.note}</code>,
         ]}
       />
     </Section>
@@ -271,7 +278,7 @@ function Reasons({ why, service }: { why: Explanation; service: string }) {
                 ) : (
                   <State word={t('possible')} tone="ok" />
                 )}{' '}
-                <span class="muted">({node.why})</span>
+                <span class="muted">({reasonOn(node.name, node.why)})</span>
               </>,
             ]}
           />

@@ -5,11 +5,12 @@ import { type PredictionsPlaces } from '../api-types';
 import { transports } from '../forms/convert';
 import { t } from '../i18n';
 import { transportOf } from '../model/conversions';
-import { nodeState, serviceState, toneOf, worstFirst } from '../model/health';
+import { instanceTone, nodeState, serviceState, toneOf, worstFirst } from '../model/health';
+import { seatsOf } from '../model/seats';
 import { devicesOf, fenceUses, fullName, named, nameOf, nodesOf, portOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
 import { activeRoot } from '../state/draft';
-import { live, serviceStatus } from '../state/live';
+import { live, seats, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { usePlaces } from '../state/what-if';
 import { type ClusterNode, type Service, type Tree } from '../types';
@@ -43,7 +44,7 @@ export function Topology() {
   if (!root) return <Waiting />;
   const { transport, address } = transportOf(root);
   const disk = quorumDiskOf(root);
-  const unplaced = status.services.filter((service) => !service.owner);
+  const unplaced = status.services.filter((service) => !seatsOf(status, service).length);
   return (
     <>
       <Head title={t('Topology')} lead={t('To move a service, drag it to a node, or focus it and press M.')}>
@@ -157,38 +158,45 @@ function Host({ node, places }: { node: ClusterNode; places?: Map<string, Predic
     >
       <a href={link('nodes', node.name)}>{node.name}</a>
       <State word={nodeState(live.value!, node)} /> <NodeOrders node={node} />
-      <Chips services={live.value!.status.services.filter((service) => service.owner === node.name)} />
+      <Chips
+        services={seats.value.filter((one) => one.node === node.name).map((one) => one.service)}
+        node={node.name}
+      />
       <small>{moving ? obstacle(moving, node, places) || t('Move here…') : `${t('Votes')}: ${node.votes}`}</small>
     </div>
   );
 }
 
-function Chips({ services }: { services: Service[] }) {
+function Chips({ services, node }: { services: Service[]; node?: string }) {
   const [shown, more] = usePaging(worstFirst(live.value!.status, services), MOST_CHIPS);
   return (
     <div class="actions">
       {shown.map((service) => (
-        <Chip key={service.name} service={service} />
+        <Chip key={service.name} service={service} node={node} />
       ))}
       {more}
     </div>
   );
 }
 
-function Chip({ service }: { service: Service }) {
+/** Of a service with instances, only the primary can be moved. */
+function Chip({ service, node }: { service: Service; node?: string }) {
   const { status } = live.value!;
-  const state = serviceState(status, service);
-  const movable = isMovable(service, state);
+  const instance = status.instances.find((one) => one.service === service.name && one.node === node);
+  const known = serviceState(status, service);
+  const state = instance && known !== 'unknown' ? instance.state : known;
+  const tone = (instance && instanceTone(instance)) ?? toneOf(state);
+  const movable = isMovable(service, known) && (!instance || node === service.owner);
   return (
     <a
-      class={'chip ' + toneOf(state)}
+      class={`chip ${tone} ${instance?.role ?? ''}`}
       href={link('services', service.name)}
       draggable={movable}
       onDragStart={() => movable && (dragged.value = service.name)}
       onDragEnd={() => (dragged.value = '')}
       onKeyUp={(event) => movable && event.key.toLowerCase() === 'm' && askToPlace(service)}
     >
-      {shortName(service.name)} <State word={state} />
+      {shortName(service.name)} <State word={state} tone={tone} />
     </a>
   );
 }

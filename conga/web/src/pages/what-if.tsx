@@ -6,7 +6,7 @@ import { nameOf, nodesOf, shortName } from '../model/tree';
 import { quorumDiskOf } from '../model/votes';
 import { activeRoot, draft, draftRoot } from '../state/draft';
 import { nodeStatus } from '../state/live';
-import { useForecast, useLeave } from '../state/what-if';
+import { useForecast } from '../state/what-if';
 import { type Tree } from '../types';
 import { Check, Dialog } from '../ui/dialog';
 import { Button, Note, State, usePaging, Waiting } from '../ui/parts';
@@ -50,7 +50,7 @@ function summary({ verdict, votes, unfenced, services }: Prediction) {
 
 export const Verdict = ({ of }: { of: Prediction }) => <State word={summary(of)} tone={VERDICT_TONES[of.verdict]} />;
 
-const Unanswered = ({ error }: { error?: Error }) => (
+export const Unanswered = ({ error }: { error?: Error }) => (
   <State
     tone={error ? 'unknown' : 'busy'}
     word={error ? `${t('The outcome is unknown.')} ${error.message}` : t('Predicting the effect…')}
@@ -83,23 +83,6 @@ export const Stranding = ({ services }: { services: string[] }) =>
       required
     />
   ) : null;
-
-/** The predicted effect of rebooting nodes, for a dialog; `ready` once there is nothing more to wait for. */
-export function useReboot(nodes: string[]) {
-  const down = nodes.filter((name) => nodeStatus(name)?.state === 'member');
-  const { data, error } = useLeave(down);
-  const prediction = data?.predictions[0];
-  const stranded = prediction?.services.filter((one) => /^(stops|waits)$/.test(one.fate)) ?? [];
-  const view = nodes.length > 0 && (
-    <>
-      <p class="loss" aria-live="polite">
-        {prediction ? <Verdict of={prediction} /> : down.length ? <Unanswered error={error} /> : t('Nothing moves.')}
-      </p>
-      <Stranding services={stranded.map((one) => one.service)} />
-    </>
-  );
-  return { view, ready: !down.length || !!(prediction || error) };
-}
 
 /** Check boxes for what can still fail in a configuration, and what is ticked. */
 export function useFailures(root: Tree | undefined, first: string[] = []) {

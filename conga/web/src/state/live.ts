@@ -1,5 +1,6 @@
 // The state of clusters, from an event stream, or by polling while there is no stream.
 import { computed, signal } from '@preact/signals';
+import { allSeats } from '../model/seats';
 import { type ClusterState } from '../types';
 import { api, inCluster, interruption } from './api';
 
@@ -79,6 +80,8 @@ function follow(path: string, poll: () => Promise<ClusterState[]>, show: (states
 }
 
 export const nodeStatus = (name: string) => live.value?.status.nodes.find((node) => node.name === name);
+
+export const seats = computed(() => (live.value ? allSeats(live.value.status) : []));
 
 const servicesByName = computed(() => new Map(live.value?.status.services.map((one) => [one.name, one])));
 export const serviceStatus = (name: string) => servicesByName.value.get(name);

@@ -69,8 +69,9 @@ function useSteady<T>(path: string) {
   return path && last.path === path ? last : { data: undefined, error: undefined };
 }
 
+/** The effect if each of these nodes leaves alone. */
 export const useLeave = (down: string[]) =>
-  useSteady<Forecast>(pathOf('what-if', down.length ? { down, clean: true } : undefined));
+  useSteady<Forecast>(pathOf('what-if', down.length ? { down, clean: true, each: true } : undefined));
 
 /** The forecast for the cluster as it is now; nothing while that loads. */
 export function useForecast(supposed: Supposition | undefined, delayMs = 200, version = '') {

@@ -113,16 +113,19 @@ export function Table<T>({
   items,
   row,
   empty,
+  first,
   cards = heads.length > 4,
 }: {
   heads: string[];
   items: T[];
   row: (item: T, index: number) => ComponentChildren[];
   empty?: string;
+  /** How many rows are shown at first. */
+  first?: number;
   /** Whether each row becomes a card on a phone. */
   cards?: boolean;
 }) {
-  const [shown, more] = usePaging(items);
+  const [shown, more] = usePaging(items, first);
   if (!items.length) return <p class="empty">{empty ?? t('Nothing yet.')}</p>;
   return (
     <div class="scroll" tabIndex={0}>

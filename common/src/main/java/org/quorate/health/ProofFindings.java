@@ -10,6 +10,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.cli.ShortList;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.placement.ServiceSettings;
 import org.quorate.proof.Provable;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Proof;
@@ -37,9 +38,15 @@ record ProofFindings(List<MemberProbes> members) {
         var notices = new ArrayList<HealthProblem>();
         for (String node : telling) {
             var never = provable.servicesOn(node).filter(one -> !needless.contains(one)).map(Proof::subject)
-                    .filter(running::contains).map(ProblemKind::typed).toList();
-            if (!never.isEmpty()) {
-                notices.add(ProblemKind.SERVICE_UNPROVEN.ofCluster(node, ShortList.ofServices(never)));
+                    .filter(running::contains).collect(Collectors.partitioningBy(
+                            name -> provable.service(name).filter(ServiceSettings::hasPrimary).isPresent(),
+                            Collectors.mapping(ProblemKind::typed, Collectors.toList())));
+            if (!never.get(false).isEmpty()) {
+                notices.add(ProblemKind.SERVICE_UNPROVEN.ofCluster(node, ShortList.ofServices(never.get(false))));
+            }
+            if (!never.get(true).isEmpty()) {
+                notices.add(ProblemKind.SERVICE_UNPROVEN.ofCluster(node, ShortList.ofServices(never.get(true)))
+                        .advised(Remedy.TRY_SWITCHOVER));
             }
         }
         var unfenced = config.nodes().stream().filter(node -> !provable.fencingOf(node).allMatch(needless::contains))

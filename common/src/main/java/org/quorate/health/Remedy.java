@@ -19,6 +19,8 @@ public enum Remedy {
     AWAIT_DEPENDENCY("It starts by itself once {1} runs. Repair {1} first."),
     ENABLE_DEPENDENCY("It needs {1}, which is disabled. Run `quorate service start {1}`, and it starts by itself.",
             "service start {1}"),
+    TRY_SWITCHOVER("{0} has not been the primary of {1} as it is defined now",
+            "Only a switchover shows that its replica can take over. Run `quorate drill`.", ""),
     AWAIT_FENCING("It starts by itself once the failed node is fenced."),
     AWAIT_NODE("No member may run it now. It starts by itself once one may; `quorate service why {0}` says what rules"
             + " each out."),

@@ -81,7 +81,12 @@ public final class Guard {
 
     /** Whether the caller is still logged in and may view a cluster. */
     public boolean mayView(Exchange call, String cluster) {
-        return findAccount(call).filter(account -> may(call, account, Permission.VIEW, cluster)).isPresent();
+        return may(call, Permission.VIEW, cluster);
+    }
+
+    /** The same for any permission. */
+    public boolean may(Exchange call, Permission permission, String cluster) {
+        return findAccount(call).filter(account -> may(call, account, permission, cluster)).isPresent();
     }
 
     public boolean isLoggedIn(Exchange call) {

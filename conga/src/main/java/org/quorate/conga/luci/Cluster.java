@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.conga.activity.Timeline;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Changes;
@@ -32,6 +33,8 @@ import org.slf4j.LoggerFactory;
 final class Cluster implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
     private static final int SHOWN = 20;
+    /** So many nodes are asked for the record in vain before the console gives up. */
+    private static final int MOST_FAILURES = 3;
     /** Later is better. Of equally informed nodes, one without ccsd could not answer for the configuration. */
     private static final Comparator<AgentLink.Report> USEFUL =
             Comparator.comparing((AgentLink.Report report) -> report.trouble().isEmpty())
@@ -41,18 +44,21 @@ final class Cluster implements Closeable {
     private final String name;
     private final Identity identity;
     private final Runnable changed;
-    private final Timeline timeline;
+    private final EventFeed feed;
     private final FenceProofs proofs;
     private final ClusterTarget target;
     private final Changes changes = new Changes();
     private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
     private volatile Publication latest;
+    /** The part of the last state whose changes leave events in the cluster's record. */
+    private List<Object> eventful = List.of();
 
     Cluster(String name, Identity identity, Path folder, Runnable changed) throws IOException {
         this.changed = changed;
         this.name = name;
         this.identity = identity;
-        timeline = new Timeline(folder.resolve("events.json"));
+        feed = new EventFeed(folder.resolve("events.json"),
+                seconds -> List.of(recall("timeline?seconds=" + seconds, Timeline.Event[].class)), this::merge);
         proofs = new FenceProofs(folder.resolve("fence-tests.json"));
         target = new ClusterTarget(this, folder);
         latest = new Publication(ClusterState.unknown(name));
@@ -89,10 +95,14 @@ final class Cluster implements Closeable {
         var status = reports.values().stream().max(USEFUL).map(AgentLink.Report::status)
                 .orElse(NodeStatus.stopped(List.of()));
         long now = System.currentTimeMillis();
-        timeline.observe(status, reports.values().stream().map(AgentLink.Report::status).toList(), now);
+        var before = eventful;
+        eventful = List.of(agents, status.quorum(), status.nodes(), status.services(), status.configVersion());
+        if (!eventful.equals(before)) {
+            feed.refresh();
+        }
         var health = Health.of(survey(status, reports)).datedAfter(latest.state().problems(), now);
         var next = new ClusterState(name, status, agents, tasks.stream().limit(SHOWN).toList(),
-                timeline.events().stream().limit(SHOWN).toList(), health.verdict(), health.problems(), now);
+                feed.events(status.view()).limit(SHOWN).toList(), health.verdict(), health.problems(), now);
         if (!next.equals(latest.state().at(now))) {
             latest = latest.next(next);
             changes.signal();
@@ -161,6 +171,31 @@ final class Cluster implements Closeable {
                 .orElseThrow(() -> ApiException.conflict(node + " is not connected; connect it under Nodes"));
     }
 
+    /** What the cluster remembers, from the best informed node that can tell. One of release 0.5.0 cannot. */
+    <T> T recall(String path, Class<T> type) throws IOException {
+        var nodes = reports().entrySet().stream().filter(one -> one.getValue().trouble().isEmpty())
+                .sorted(Map.Entry.comparingByValue(USEFUL.reversed())).map(Map.Entry::getKey).toList();
+        var troubles = new ArrayList<String>();
+        for (String node : nodes) {
+            try {
+                return on(node).get(path, type);
+            } catch (ApiException refused) {
+                if (refused.status() != 404) {
+                    troubles.add(refused.getMessage());
+                }
+            } catch (IOException unanswered) {
+                troubles.add(unanswered.getMessage());
+            }
+            if (troubles.size() == MOST_FAILURES) {
+                break;
+            }
+        }
+        if (troubles.isEmpty() && !nodes.isEmpty()) {
+            throw new ApiException(409, "no-record", "The nodes keep no such record yet. Upgrade them.");
+        }
+        throw new IOException(troubles.isEmpty() ? "the console reaches no node" : troubles.getFirst());
+    }
+
     /** A task of any node. The state may not show it yet, or no longer. */
     Task task(String id) throws IOException {
         var shown = state().tasks().stream().filter(one -> one.task().id().equals(id)).map(ClusterState.NodeTask::node)
@@ -211,8 +246,9 @@ final class Cluster implements Closeable {
         return proofs;
     }
 
-    Timeline timeline() {
-        return timeline;
+    /** The states that nodes and services have entered, newest first. */
+    List<Timeline.Event> events() {
+        return feed.events(state().status().view()).toList();
     }
 
     ClusterTarget target() {
@@ -220,8 +256,8 @@ final class Cluster implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
+        feed.close();
         links.values().forEach(AgentLink::close);
-        timeline.save();
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.conga.luci;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.client.RicciClient;
@@ -30,6 +29,7 @@ final class ClusterApi {
         new ClusterPredictions(router, clusters);
         new CommandApi(router, clusters, drafts);
         new HistoryApi(router, clusters, drafts);
+        new ActivityApi(clusters, guard).addTo(router);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
                 .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");
@@ -40,8 +40,6 @@ final class ClusterApi {
                 .summary("The verdict, problems, nodes, services and recent tasks").returns(ClusterState.class);
         router.action("GET", CLUSTER + "/stream", Permission.VIEW, streams::one)
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
-        router.add("GET", CLUSTER + "/events", Permission.VIEW, call -> clusters.of(call).timeline().events())
-                .summary("The changes that luci has seen").returns(Timeline.Event[].class);
         router.add("GET", CLUSTER + "/tasks/{id}", Permission.VIEW,
                 call -> clusters.of(call).task(Task.requireId(call.parameter("id"))))
                 .summary("One task; if it runs, the answer waits up to a second for its end").returns(Task.class);
@@ -56,20 +54,35 @@ final class ClusterApi {
                 call -> clusters.of(call).proofs().validFor(drafts.shown(call)))
                 .summary("The latest tests of the fence settings in your draft").returns(FenceProofs.Proof[].class);
         router.add("POST", CLUSTER + "/service-actions", Permission.SERVICE, call -> start(call,
-                String.join("|", new TreeSet<>(Operation.SERVICE_ACTIONS.keySet())), (cluster, _) -> cluster.any()))
+                String.join("|", new TreeSet<>(Operation.SERVICE_ACTIONS.keySet()))))
                 .summary("enable, disable, stop, restart, relocate, migrate, freeze, unfreeze or convalesce")
                 .takes(Operation.class).returns(Task.class);
-        router.add("POST", CLUSTER + "/node-actions", Permission.NODE,
-                call -> start(call, "join|leave|reboot|boot-on|boot-off", Cluster::on))
-                .summary("join, leave, reboot, boot-on or boot-off").takes(Operation.class).returns(Task.class);
+        router.add("POST", CLUSTER + "/node-actions", Permission.NODE, this::operateNode)
+                .summary("join, leave, reboot, reboot-and-wait, boot-on or boot-off").takes(Operation.class)
+                .returns(Task.class);
         router.add("POST", CLUSTER + "/cluster-actions", Permission.NODE,
-                call -> start(call, "lock|unlock|maintenance-on|maintenance-off", (cluster, _) -> cluster.any()))
+                call -> start(call, "lock|unlock|maintenance-on|maintenance-off"))
                 .summary("lock, unlock, maintenance-on or maintenance-off").takes(Operation.class).returns(Task.class);
         router.add("POST", CLUSTER + "/fence-actions", Permission.FENCE, this::fence)
                 .summary("fence, confirm-stopped, or confirm-off, which returns an empty object").takes(Operation.class)
                 .returns(Task.class);
         router.action("POST", CLUSTER + "/stop", Permission.NODE, this::stop)
                 .summary("Stop all services, then all members");
+    }
+
+    private Task operateNode(Exchange call) throws IOException {
+        var operation = operation(call, "join|leave|reboot|reboot-and-wait|boot-on|boot-off");
+        new KnownNames(clusters.of(call)).require(operation);
+        var agent = clusters.of(call).on(operation.subject());
+        try {
+            return start(call, operation, agent);
+        } catch (ApiException refused) {
+            if (refused.status() != 400 || !operation.action().equals("reboot-and-wait")) {
+                throw refused;
+            }
+            // A ricci of release 0.5.0 does not know the action.
+            return start(call, new Operation("reboot", operation.subject(), ""), agent);
+        }
     }
 
     private Object fence(Exchange call) throws IOException {
@@ -93,11 +106,10 @@ final class ClusterApi {
         new JointCommand(cluster, "stop", members, call.user()).run();
     }
 
-    private Task start(Exchange call, String actions, BiFunction<Cluster, String, RicciClient> where)
-            throws IOException {
+    private Task start(Exchange call, String actions) throws IOException {
         var operation = operation(call, actions);
         new KnownNames(clusters.of(call)).require(operation);
-        return start(call, operation, where.apply(clusters.of(call), operation.subject()));
+        return start(call, operation, clusters.of(call).any());
     }
 
     static Operation operation(Exchange call, String actions) throws IOException {

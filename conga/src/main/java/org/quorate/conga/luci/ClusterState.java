@@ -3,6 +3,7 @@ package org.quorate.conga.luci;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.quorate.conga.activity.Timeline;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Task;
 import org.quorate.health.HealthProblem;

@@ -87,9 +87,7 @@ final class Clusters implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        for (var cluster : all()) {
-            cluster.close();
-        }
+    public void close() {
+        all().forEach(Cluster::close);
     }
 }

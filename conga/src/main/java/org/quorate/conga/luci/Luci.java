@@ -102,7 +102,6 @@ public final class Luci implements Closeable {
         server.start();
         timer.scheduleWithFixedDelay(audit::sealFinishedDay, 1, 1, TimeUnit.MINUTES);
         timer.scheduleWithFixedDelay(certificate::renewIfDue, 1, 1, TimeUnit.HOURS);
-        timer.scheduleWithFixedDelay(this::saveEvents, 10, 10, TimeUnit.SECONDS);
         timer.scheduleWithFixedDelay(new HeapSizing(0, 4.0 / 3)::check, 500, 500, TimeUnit.MILLISECONDS);
         LOG.info("listening on port {}, fingerprint {}", port(), certificate.fingerprint());
     }
@@ -145,16 +144,6 @@ public final class Luci implements Closeable {
 
     void reloadCertificate() {
         certificate.reload();
-    }
-
-    private void saveEvents() {
-        for (var cluster : clusters.all()) {
-            try {
-                cluster.timeline().save();
-            } catch (IOException failed) {
-                LOG.warn("cannot save the events of {}: {}", cluster.name(), failed.getMessage());
-            }
-        }
     }
 
     @Override

@@ -88,6 +88,7 @@ public record Operation(String action, String subject, String target) {
             case "force-reboot" -> onMachine(paths, "reboot", "-fn");
             // The delay lets the answer reach the caller.
             case "reboot" -> onMachine(paths, "sh", "-c", "command -v reboot >/dev/null && { (sleep 2; reboot) & }");
+            case AwaitedReboot.ACTION -> onMachine(paths, "sh", "-c", AwaitedReboot.SCRIPT);
             default -> throw ApiException.invalid("unknown action " + action + "; ricci(8) lists them");
         };
     }

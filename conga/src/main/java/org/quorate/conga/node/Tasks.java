@@ -20,6 +20,7 @@ import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.security.FileTail;
+import org.quorate.system.Boot;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessOwner;
@@ -49,7 +50,12 @@ public final class Tasks {
     /** The ids of the running tasks that this process started. */
     private final Set<String> children = ConcurrentHashMap.newKeySet();
 
-    private record Stored(Task task, long pid) {}
+    /** {@code boot} is the one in which a running task began. */
+    private record Stored(Task task, long pid, String boot) {
+        Stored(Task task) {
+            this(task, 0, "");
+        }
+    }
 
     /** An order to run {@code quorate}, and the command line that carries it out. */
     private record Invocation(CommandOrder order, List<String> arguments) {}
@@ -113,7 +119,7 @@ public final class Tasks {
         makeRoom(order.operation());
         var task = new Task(order.id(), order.operation(), order.by(), System.currentTimeMillis(), "running", "",
                 called.map(one -> one.order().call().command()).orElse(List.of()), "", List.of());
-        store(new Stored(task, 0));
+        store(new Stored(task, 0, Boot.ofUserSpace()));
         var files = filesOf(order.id());
         var builder = called.isPresent() ? files.process(paths, command, called.get().order())
                 : files.process(paths, command);
@@ -123,7 +129,7 @@ public final class Tasks {
             children.remove(task.id());
             changes.signal();
         });
-        store(new Stored(task, process.pid()));
+        store(new Stored(task, process.pid(), Boot.ofUserSpace()));
         changes.signal();
         return task;
     }
@@ -178,13 +184,21 @@ public final class Tasks {
             return task;
         }
         var exit = FileTail.lines(file(id, "exit"), 16);
+        if (task.operation().action().equals(AwaitedReboot.ACTION)) {
+            var judged = AwaitedReboot.judge(task, exit, filesOf(id).output().strip(),
+                    !stored.boot().equals(Boot.ofUserSpace()), System.currentTimeMillis());
+            if (!judged.running()) {
+                keepOnly(judged);
+            }
+            return judged;
+        }
         String output = filesOf(id).output()
                 + (exit.isEmpty() ? "\ninterrupted; check the state before you repeat it" : "");
         // Without the agents' metadata: the status must not wait for an agent, and fence_node has used it already.
         var scrubber = new SecretMask().scrubber(new NodeConfiguration(paths).storedText());
         boolean success = exit.equals(List.of("0"));
         if (task.command().isEmpty()) {
-            tasks.put(id, new Stored(task.ended(success, scrubber.apply(output.strip()), "", List.of()), 0));
+            tasks.put(id, new Stored(task.ended(success, scrubber.apply(output.strip()), "", List.of())));
         } else {
             var report = filesOf(id).report(output.strip()).filtered(scrubber);
             keepOnly(task.ended(success, report.message(), report.result(), report.undo()));
@@ -195,7 +209,7 @@ public final class Tasks {
     /** The files of a call may hold passwords, so they go once its result is stored. */
     private void keepOnly(Task ended) {
         try {
-            store(new Stored(ended, 0));
+            store(new Stored(ended));
             filesOf(ended.id()).delete();
         } catch (IOException failed) {
             LoggerFactory.getLogger(Tasks.class).warn("cannot store task {}: {}", ended.id(), failed.getMessage());

@@ -70,6 +70,7 @@ final class AgentApi implements Router.Endpoint {
         });
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());
+        new ActivityRoutes(node).addTo(router, V1);
         commandRoutes(new DryRuns(node.paths()));
         var predictions = new Predictions(node.paths());
         router.add("GET", V1 + "places", Access.READ, _ -> predictions.places(node.agents()));

@@ -42,7 +42,7 @@ class RicciTest {
     private static final String CONF = "<cluster name='a' config_version='1'><!-- a > b --><x pass='s3>t'/></cluster>";
     private static final List<String> READ_ONLY = List.of("GET hello", "GET status", "GET explain", "GET /metrics",
             "GET tasks/x", "GET config/x", "GET history", "GET forms", "GET forms/x", "POST validate",
-            "GET inventory", "POST secret-parameters", "GET places", "POST effect");
+            "GET inventory", "POST secret-parameters", "GET places", "POST effect", "GET timeline", "GET margins");
 
     @TempDir
     Path folder;

@@ -139,6 +139,18 @@ class BrowserTest {
         onARunningCluster("joins");
     }
 
+    @Test
+    @Tag("nightly")
+    void consoleRebootsNodesInTurn() throws Exception {
+        onARunningCluster("reboots");
+    }
+
+    @Test
+    @Tag("nightly")
+    void consoleExplainsAFailureAndDrawsTheMargins() throws Exception {
+        onARunningCluster("record");
+    }
+
     private void onARunningCluster(String scenario) throws Exception {
         try (var machines = Machines.boot(folder, 3)) {
             for (var machine : machines.all()) {
@@ -183,6 +195,8 @@ class BrowserTest {
         switch (words[0]) {
             case "off" -> machine.powerOff();
             case "on" -> machine.powerOn();
+            case "booted" -> machines.await("the boot of " + machine,
+                    () -> machine.run("test", "!", "-e", "/run/before").success());
             default -> {
                 return machines.sh(machine, words[2]);
             }

@@ -42,7 +42,8 @@ class PostgresDrillTest {
                 assertThat(nodes.sh(2, "cd / && runuser -u postgres -- psql hasty -Atc 'table t'")).isEqualTo("7");
                 walk(1, CONTINUE_ELSEWHERE, "drill --fence");
                 walk(2, 0, "drill --fence");
-                assertThat(nodes.sh(1, "quorate check -v -t 20")).doesNotContain("has not run", "has been tried");
+                assertThat(nodes.sh(1, "quorate check -v -t 20"))
+                        .doesNotContain("has not run", "has not been the primary", "has been tried");
                 assertThat(walk(2, 0, "drill --crash --node node1")).contains("as predicted");
 
                 nodes.sh(1, "quorate node remove node3 --force; quorate service clear db");
