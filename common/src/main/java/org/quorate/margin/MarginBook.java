@@ -35,11 +35,12 @@ public final class MarginBook {
         if (margins.size() <= MOST_OF_KIND) {
             return;
         }
-        var slowestFirst = Comparator.comparingLong((Margin one) ->
-                one.recent(nowMs).map(Margin::longestMillis).orElse(-1L)).reversed();
         for (var kind : margins.values().stream().collect(Collectors.groupingBy(one -> one.timed().kind())).values()) {
             if (kind.size() > MOST_OF_KIND) {
-                kind.stream().sorted(slowestFirst).skip(MOST_OF_KIND).forEach(one -> margins.remove(one.timed()));
+                kind.stream()
+                        .map(one -> Map.entry(one.timed(), one.recent(nowMs).map(Margin::longestMillis).orElse(-1L)))
+                        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).skip(MOST_OF_KIND)
+                        .forEach(one -> margins.remove(one.getKey()));
             }
         }
     }

@@ -126,9 +126,9 @@ class MarginsTest extends OneCluster {
         exits(0, "quorate config set fencedevice:switch agent=fence_bladecenter login_timeout= power_timeout=");
     }
 
-    /** It comes last, since a shorter token timeout would bring its warning back. */
+    /** It comes after the pause, whose shorter token timeout would bring its warning back. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void aSlowQuorumDiskNeedsALongerTimeoutAndARestart() {
         exits(0, "quorate config set quorumd tko=12 totem token=30000");
         powerCycle();
@@ -147,5 +147,26 @@ class MarginsTest extends OneCluster {
         Upkeep.start(second());
         cluster.awaitHealth();
         cluster.await("the end of the warning", () -> first().run("sh", "-c", CHECK).out().startsWith("OK"));
+    }
+
+    /** A pipe without a writer hangs like a dead disk. It replaces the record, so this comes last. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aRecordThatHangsHoldsUpNoStartNoAnswerAndNoStop() {
+        Upkeep.stop(second());
+        sh(second(), "cd /var/lib/cluster; rm -f ccsd.margins; mkfifo ccsd.margins");
+        Upkeep.start(second());
+        cluster.awaitHealth();
+
+        sh(second(), "echo 2 > /run/job.slow");
+        exits(0, "quorate service move shop node2 && quorate service move shop node1");
+        cluster.await("the slow stop", () -> first().run(Cluster.PATIENCE, "sh", "-c",
+                "quorate service set shop job --limit stop=1 -n").out().contains("stop of script:job on node2 took"));
+
+        var ccsd = NodeFiles.daemon(second(), "ccsd").orElseThrow();
+        Upkeep.stop(second());
+        assertThat(ccsd.lives()).isFalse();
+        sh(second(), "test -p /var/lib/cluster/ccsd.margins; rm /var/lib/cluster/ccsd.margins /run/job.slow");
+        Upkeep.start(second());
     }
 }
