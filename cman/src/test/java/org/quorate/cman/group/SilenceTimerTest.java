@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SilenceTimerTest {
     /**
      * Each sign takes 10. A dot ends with a heartbeat, a dash has none, and "d" has none from anybody. This node
-     * stands still in "p". The member joins at "j".
+     * stands still in "p". The member joins at "j", and "m" is a further message that takes no time.
      */
     @ParameterizedTest(name = "{3}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -22,7 +22,7 @@ class SilenceTimerTest {
         ..ppppppp....        | 10 | false | a pause of this node
         ..--ppppp....        | 20 | false | a pause of this node within a short silence
         ..----------....     | 10 | false | a failure, and a late return
-        ..-------.---------- | 0  | false | one last message before the end
+        ..-------.m--------- | 0  | false | two last messages before the end
         -------....          | 10 | false | the first heartbeat after a start
         ..---j----....       | 10 | false | a node that was heard before it joined
         """)
@@ -34,12 +34,12 @@ class SilenceTimerTest {
         for (char sign : course.toCharArray()) {
             if (sign == 'j') {
                 timer.joined();
-            } else if (sign != 'p') {
+            } else if (sign != 'p' && sign != 'm') {
                 timer.look(now + 4, 10, sign == 'd');
                 timer.look(now + 9, 10, sign == 'd');
             }
-            now += 10;
-            if (sign == '.') {
+            now += sign == 'm' ? 0 : 10;
+            if (sign == '.' || sign == 'm') {
                 timer.end(now, 10, 15, now - heard >= 100).ifPresent(survived::add);
                 heard = now;
             }
