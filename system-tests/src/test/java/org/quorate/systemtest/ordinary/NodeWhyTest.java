@@ -74,8 +74,8 @@ class NodeWhyTest {
 
     @Test
     void namesTheCausesInAPairWithAQuorumDisk() throws IOException {
-        // The disk's timeout is less than half of the token timeout.
-        run(Layout.DISK, 7000);
+        // A quorum disk allows no shorter token timeout.
+        run(Layout.DISK, 10_000);
     }
 
     private void run(Layout layout, int tokenMillis) throws IOException {
