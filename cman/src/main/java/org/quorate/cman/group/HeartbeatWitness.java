@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.concurrent.Semaphore;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
@@ -38,12 +39,15 @@ final class HeartbeatWitness implements Closeable {
     private static final int NOTES_PER_TOKEN = 6;
     /** So many members probe a silent one; all of a large cluster would only repeat each other. */
     private static final int PROBERS = 2;
+    /** A node that misses more members at once is probably the one that is cut off. */
+    private static final int MOST_PROBES = 8;
 
     private final JChannel channel;
     private final Heartbeats heartbeats;
     private final StallGuard guard;
     private final String link;
     private final Paths paths;
+    private final Semaphore probes = new Semaphore(MOST_PROBES);
     private final Thread noting = Thread.ofPlatform().daemon().name("heartbeat-note").unstarted(this::noteForever);
 
     HeartbeatWitness(JChannel channel, String link, Paths paths) {
@@ -111,17 +115,31 @@ final class HeartbeatWitness implements Closeable {
 
     /** A member has fallen silent. Returns at once; the probe ends before the token timeout does. */
     void fellSilent(Address member) {
-        Thread.ofVirtual().name("probe-host").start(() -> {
-            String node = NameCache.get(member);
-            var view = channel.getView();
-            if (node == null || view == null || view.getMembers().stream().filter(one -> !one.equals(member))
-                    .limit(PROBERS).noneMatch(one -> one.equals(channel.getAddress()))) {
-                return;
-            }
-            if (channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, member)) instanceof IpAddress at) {
-                probe(member, node, new InetSocketAddress(at.getIpAddress(), CcsProtocol.PORT));
+        // A platform thread, because loading code from a hung disk would pin a carrier. Its start can fail for lack of
+        // processes, which must not hit the caller.
+        Thread.startVirtualThread(() -> {
+            if (isProber(member) && probes.tryAcquire()) {
+                try {
+                    Thread.ofPlatform().daemon().name("probe-host").start(() -> probe(member)).join();
+                } catch (OutOfMemoryError | InterruptedException noThread) {
+                    LOG.debug("cannot probe {}: {}", member, noThread.toString());
+                } finally {
+                    probes.release();
+                }
             }
         });
+    }
+
+    private boolean isProber(Address member) {
+        return channel.getView() instanceof View view && view.getMembers().stream().filter(one -> !one.equals(member))
+                .limit(PROBERS).anyMatch(one -> one.equals(channel.getAddress()));
+    }
+
+    private void probe(Address member) {
+        if (NameCache.get(member) instanceof String node
+                && channel.down(new Event(Event.GET_PHYSICAL_ADDRESS, member)) instanceof IpAddress at) {
+            probe(member, node, new InetSocketAddress(at.getIpAddress(), CcsProtocol.PORT));
+        }
     }
 
     private void probe(Address member, String node, InetSocketAddress ccsd) {

@@ -21,7 +21,8 @@ public enum Basis {
     OWN_PAUSE(PAUSED, "Its own record has a gap for the time in which it was silent."),
     ONLY_KERNEL_RAN(PAUSED, "Its kernel still accepted connections, but its programs did not run."),
     ENDED_WHILE_ON(PAUSED, "Its record breaks off when it fell silent, although it stayed on. A kernel that hangs or"
-            + " panics without leaving a record looks the same.", KERNEL_FAILED),
+            + " panics without leaving a record looks the same, and so does a dip of the power.", KERNEL_FAILED,
+            POWER_LOST),
     HEARD_NOBODY(CUT_OFF, "It ran on, and did not hear the others either."),
     RAN_UNHEARD(CUT_OFF, "It ran on and sent heartbeats, which did not arrive."),
     PANIC(KERNEL_FAILED, "Its kernel has left the record of a crash."),

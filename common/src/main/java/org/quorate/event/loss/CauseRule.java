@@ -161,7 +161,9 @@ final class CauseRule {
                 || bootedBefore(facts.lostAt())) {
             return Basis.BOOTED_BY_ITSELF;
         }
-        return stayedOn() && !lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED) ? Basis.ENDED_WHILE_ON : Basis.ENDED;
+        // If nobody saw the silence, the device was asked much later, and the power may have returned by then.
+        return stayedOn() && facts.firstSign().isPresent() && !lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED)
+                ? Basis.ENDED_WHILE_ON : Basis.ENDED;
     }
 
     /** An order for a node that had fallen silent already only deals with its loss. */

@@ -45,7 +45,8 @@ final class Facts {
         var losses = events.stream().filter(one -> one.event() instanceof NodeLost lost && lost.node().equals(node))
                 .toList();
         survivors = losses.stream().flatMap(one -> one.nodes().stream()).distinct().toList();
-        lostAt = losses.isEmpty() ? incident.beganMillis() : losses.getFirst().atMillis();
+        lostAt = !losses.isEmpty() ? losses.getFirst().atMillis()
+                : noticed(Trace.RECORD_ENDED).mapToLong(At::millis).max().orElse(incident.beganMillis());
         var all = all(NodeSuspected.class).filter(one -> one.event().node().equals(node))
                 .filter(one -> one.millis() >= lostAt - SIGNS_LEAD && one.millis() <= lostAt + LEAST_SLACK).toList();
         long firstAt = all.isEmpty() ? lostAt : all.getFirst().millis();

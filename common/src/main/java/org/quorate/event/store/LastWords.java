@@ -27,10 +27,8 @@ public record LastWords(Paths paths) {
 
     /** Leaves the reason of a reset that follows at once. It never fails. */
     public void leave(Trace reset, String why) {
-        byte[] line = ("1 " + System.currentTimeMillis() + " " + EventKinds.nameOf(reset) + " " + why + "\n")
-                .getBytes(UTF_8);
         try {
-            Thread.ofPlatform().daemon().name("last-words").start(() -> write(line)).join(LIMIT);
+            Thread.ofPlatform().daemon().name("last-words").start(() -> write(reset, why)).join(LIMIT);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         } catch (OutOfMemoryError noThread) {
@@ -38,9 +36,10 @@ public record LastWords(Paths paths) {
         }
     }
 
-    private void write(byte[] line) {
+    private void write(Trace reset, String why) {
+        String line = "1 " + System.currentTimeMillis() + " " + EventKinds.nameOf(reset) + " " + why + "\n";
         try {
-            AtomicFile.write(file(), line, 0600);
+            AtomicFile.write(file(), line.getBytes(UTF_8), 0600);
         } catch (IOException failed) {
             // The log has the reason too.
         }
