@@ -139,6 +139,7 @@ nav:
           - dev/service-safety.md
           - dev/voting-model.md
           - dev/stored-values.md
+          - dev/walks.md
           - dev/quorum-disk.md
           - dev/arbiter.md
           - dev/postgresql-internals.md

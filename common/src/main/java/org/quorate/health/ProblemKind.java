@@ -69,7 +69,8 @@ public enum ProblemKind {
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you run `quorate service unlock`.",
             "service unlock"),
     WALK_UNFINISHED(Severity.WARNING, "quorate {0} has not finished",
-            "Unless it still runs, repeat the command on any member to continue. With --abort, it only cleans up."),
+            "No member drives it at the moment. If that lasts, run `quorate drill --continue`, or end it with `quorate"
+                    + " drill --abort`."),
     HANDS_OFF(Severity.WARNING, "{0} is paused",
             "Its services are not checked, and do not fail over. When the work is done, run `quorate resume {0}`.",
             "resume {0}"),

@@ -52,6 +52,8 @@ public enum Remedy {
             + " fencedevice:{1} {3}={4}`.", "config set fencedevice:{1} {3}={4}"),
     RAISE_AGENT_TIMEOUT("A slower call counts as a failure. Remove the cause, or allow more time with `quorate service"
             + " set {0} {1} --limit {2}={3}`.", "service set {0} {1} --limit {2}={3}"),
+    WATCH_WALK("quorate {0} is running", "It goes on by itself, driven by {1}. `quorate drill --continue` follows it,"
+            + " and `quorate drill --abort` ends it.", ""),
     AWAIT_WALK("It is drained by quorate {1}, which resumes it. Do not resume it by hand."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"

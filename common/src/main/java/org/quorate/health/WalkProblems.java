@@ -8,7 +8,8 @@ import org.quorate.wire.internal.WalkNote;
 record WalkProblems(WalkNote walk) {
     Stream<HealthProblem> all(List<ClusterStatus.Node> nodes) {
         var open = ProblemKind.WALK_UNFINISHED.ofCluster(walk.command()).because(walk.progress());
-        return Stream.concat(Stream.of(open), nodes.stream()
+        return Stream.concat(Stream.of(walk.driver().isEmpty() ? open
+                : open.advised(Remedy.WATCH_WALK, walk.driver())), nodes.stream()
                 .filter(node -> node.member() && node.maintenance() && node.name().equals(walk.drained()))
                 .map(node -> ProblemKind.MAINTENANCE.ofNode(node.name()).advised(Remedy.AWAIT_WALK, walk.command())));
     }

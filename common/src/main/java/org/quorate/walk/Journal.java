@@ -30,6 +30,8 @@ public final class Journal {
     /** These keep a flapping service or node from filling the cluster's attributes. */
     private static final int MOST_EVENTS = 3000;
     private static final int MOST_OUTAGES = 5000;
+    /** Two sources that differ by less have seen the same. */
+    private static final long SAME_MS = 100;
 
     private final String command;
     private final List<WalkStep> steps = new ArrayList<>();
@@ -37,8 +39,8 @@ public final class Journal {
     private final SortedMap<Integer, Ending> ended = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
     private final List<Outage> outages = new ArrayList<>();
-    /** The place in {@link #outages} of the one that lasts, by service. */
-    private final Map<String, Integer> down = new HashMap<>();
+    /** The outages that last, by service. The others are in {@link #outages}. */
+    private final SortedMap<String, Outage> down = new TreeMap<>();
     private final Set<String> resumed = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
     private String digest = "";
@@ -132,6 +134,8 @@ public final class Journal {
             case "event" -> events.add(new Event(Long.parseLong(fields.get(1)), fields.get(2)));
             case "down", "up" -> timed(fields.getFirst().equals("up"), fields.get(1), fields.get(2),
                     Long.parseLong(fields.get(3)));
+            case "outage" -> replace(new Outage(fields.get(1), fields.get(2), fields.get(3),
+                    Long.parseLong(fields.get(4)), Long.parseLong(fields.get(5))));
             case "aborted" -> aborted = true;
             case "handed" -> handedOver = indexIn(fields);
             case "over" -> overMs = Long.parseLong(fields.get(1));
@@ -161,14 +165,19 @@ public final class Journal {
 
     /** A second "down" of a service that is down corrects the beginning of its outage. */
     private void timed(boolean up, String service, String node, long atMs) {
-        var open = Optional.ofNullable(down.get(service)).map(outages::get);
-        if (open.isPresent()) {
-            outages.set(up ? down.remove(service) : down.get(service), new Outage(service, open.get().from(),
-                    up ? node : "", up ? open.get().beganMs() : atMs, atMs));
-        } else if (!up) {
-            down.put(service, outages.size());
-            outages.add(new Outage(service, node, "", atMs, atMs));
+        var open = down.remove(service);
+        if (!up) {
+            down.put(service, new Outage(service, open == null ? node : open.from(), "", atMs, atMs));
+        } else if (open != null) {
+            outages.add(new Outage(service, open.from(), node, open.beganMs(), Math.max(open.beganMs(), atMs)));
         }
+    }
+
+    private void replace(Outage better) {
+        outages.removeIf(one -> one.service().equals(better.service()) && one.beganMs() <= better.endedMs()
+                && one.endedMs() >= better.beganMs());
+        down.values().removeIf(one -> one.service().equals(better.service()) && one.beganMs() <= better.endedMs());
+        outages.add(better);
     }
 
     /** Sets the options. That makes format 2 of a journal of format 1. */
@@ -206,7 +215,7 @@ public final class Journal {
 
     /** Notes that a service has stopped running on a node. Of two such times in one outage, the earlier counts. */
     public synchronized void down(String service, String node, long atMs) {
-        if (isDown(service) ? atMs < outages.get(down.get(service)).beganMs() : outages.size() < MOST_OUTAGES) {
+        if (isDown(service) ? atMs < down.get(service).beganMs() : outages.size() < MOST_OUTAGES) {
             add("down", service, node, atMs);
         }
     }
@@ -215,6 +224,15 @@ public final class Journal {
     public synchronized void up(String service, String node, long atMs) {
         if (isDown(service)) {
             add("up", service, node, atMs);
+        }
+    }
+
+    /** Puts an outage from a better source in the place of those of its service that it overlaps. */
+    public synchronized void amend(Outage better) {
+        boolean known = outages.stream().anyMatch(one -> one.service().equals(better.service())
+                && Math.abs(one.beganMs() - better.beganMs()) + Math.abs(one.endedMs() - better.endedMs()) < SAME_MS);
+        if (!known && outages.size() < MOST_OUTAGES) {
+            add("outage", better.service(), better.from(), better.to(), better.beganMs(), better.endedMs());
         }
     }
 
@@ -234,8 +252,10 @@ public final class Journal {
     }
 
     /** Notes that a command has shown the end to somebody. */
-    public void see() {
-        add("seen");
+    public synchronized void see() {
+        if (!seen) {
+            add("seen");
+        }
     }
 
     /** All entries. */
@@ -333,10 +353,11 @@ public final class Journal {
         return down.containsKey(service);
     }
 
-    /** All outages in the order in which they were noted. Those that last end now. */
+    /** All outages, the oldest first. Those that last end now. */
     public synchronized List<Outage> outages(long nowMs) {
-        return outages.stream().map(one -> one.lasts()
-                ? new Outage(one.service(), one.from(), "", one.beganMs(), nowMs) : one).toList();
+        return Stream.concat(outages.stream(), down.values().stream()
+                        .map(one -> new Outage(one.service(), one.from(), "", one.beganMs(), nowMs)))
+                .sorted(Comparator.comparingLong(Outage::beganMs)).toList();
     }
 
     /** Whether only steps are left that take something back. */

@@ -1,6 +1,7 @@
 package org.quorate.walk;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.AttributeClient;
@@ -33,6 +34,16 @@ public final class WalkStore {
         }
     }
 
+    /** The stored journal makes no sense. */
+    public static final class Unreadable extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Unreadable(Exception cause) {
+            super("the stored drill or patch is damaged, or of a later release; 'quorate drill --abort' removes it",
+                    cause);
+        }
+    }
+
     private record Rgmanager(AttributeClient client) implements Values {
         @Override
         public String read(String node, String name) throws IOException {
@@ -48,6 +59,21 @@ public final class WalkStore {
     /** Nothing is read yet. */
     public WalkStore(Values values) {
         this.values = values;
+    }
+
+    /** The open walk in a copy of the cluster's own attributes, by their names. */
+    public static Optional<Journal> readFrom(Map<String, String> copy) throws IOException {
+        return new WalkStore(new Values() {
+            @Override
+            public String read(String node, String name) {
+                return copy.getOrDefault(name, "");
+            }
+
+            @Override
+            public void write(String node, String name, String value) {
+                copy.put(name, value);
+            }
+        }).read();
     }
 
     /** The head of the open walk, if there is one. */
@@ -76,7 +102,7 @@ public final class WalkStore {
             knownMs = journal.beganMs();
             return Optional.of(journal);
         } catch (IllegalArgumentException damaged) {
-            throw new IOException("the stored drill or patch is damaged, or of a later release", damaged);
+            throw new Unreadable(damaged);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,12 @@ final class AgentRequests implements ClusterAccess {
                                 one.forever(), one.value())).toList(),
                 view.resources().stream().map(one -> new Snapshot.Instance(one.resource(), one.agent(),
                         names.get(one.node()), one.promoted(), one.failed())).toList());
+    }
+
+    /** The names of the members whose rgmanager takes part. */
+    List<String> managers() {
+        var view = ask(Optional.empty()).view();
+        return view.managers().stream().filter(view.nodes()::containsKey).map(view.nodes()::get).toList();
     }
 
     /** The attribute of a node, or without one, of the cluster; empty if it is not set. */

@@ -31,6 +31,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.rgmanager.crm.CrmServer;
+import org.quorate.rgmanager.drill.WalkKeeper;
 import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
@@ -113,10 +114,14 @@ public final class Rgmanager {
             var attributes = AttributeFile.of(context.paths(), cluster.name());
             var proofs = new ServiceProofs(new ProofFiles(context.paths()), node, source::of);
             readiness = Optional.of(new ReadinessTests(context.paths(), node, cluster));
+            var walks = new WalkKeeper(context.paths(), loop.get().agentRequests(),
+                    loop.get().agentRequests()::managers);
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
                     attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
-                    new DumpFile(context.paths().stateFolder().resolve(DUMP)), this::ended));
-            tell(new ServicesEvent.AttributesRead(attributes.read()));
+                    new DumpFile(context.paths().stateFolder().resolve(DUMP)), walks, this::ended));
+            var stored = attributes.read();
+            tell(new ServicesEvent.AttributesRead(stored));
+            walks.begin(stored);
             var commands = CrmServer.start(context.paths().runFolder(), loop.get().agentRequests());
             checks.use(CheckConfig.allOf(cluster.root()));
             Signals.on("HUP", () -> reconfigure(before.version()));
@@ -134,6 +139,7 @@ public final class Rgmanager {
             Thread.ofVirtual().name("configuration").start(() -> reconfigureUnless(cluster));
             return () -> {
                 closing = true;
+                walks.close();
                 loop.get().close();
                 commands.close();
                 checks.close();
@@ -144,6 +150,8 @@ public final class Rgmanager {
                 links.ifPresent(LinkWatch::close);
                 notifier.close();
                 server.close();
+                // A command may have started a driver meanwhile.
+                walks.close();
                 fenced.close();
                 locks.close();
                 cman.close();

@@ -28,6 +28,7 @@ import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.drill.WalkKeeper;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.CallLimits;
@@ -92,13 +93,14 @@ final class ServicesLoop implements Closeable {
      * @param fenced whom to tell how much runs here
      * @param node   the machine
      * @param dump   what everything known is written into
+     * @param walks  starts the driver of a drill or patch
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
     record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, ServiceProofs proofs,
             EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
-            Rebooter node, DumpFile dump, BiConsumer<Boolean, String> onEnd) {}
+            Rebooter node, DumpFile dump, WalkKeeper walks, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
             PeakReports peaks) {
@@ -258,6 +260,7 @@ final class ServicesLoop implements Closeable {
     }
 
     private void store(StoredAttributes copy) {
+        links.walks().stored(copy);
         var file = links.attributes();
         files.write(file.path(), () -> file.write(copy), failure -> failure.ifPresentOrElse(
                 why -> LOG.error("cannot write {}: {}; agents that set a lasting attribute may wait for it",

@@ -43,7 +43,8 @@ public record Snapshot(String self, boolean quorate, List<Node> nodes, List<Attr
                 .orElseThrow(() -> new Refusal(Answer.NO_SUCH, "cluster.conf has no node " + name));
     }
 
-    Optional<String> value(String node, String name, boolean forever) {
+    /** The value of an attribute with this lifetime. */
+    public Optional<String> value(String node, String name, boolean forever) {
         return attributes.stream()
                 .filter(one -> one.node().equals(node) && one.name().equals(name) && one.forever() == forever)
                 .map(Attribute::value).findFirst();

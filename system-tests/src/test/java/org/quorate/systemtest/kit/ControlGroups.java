@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.quorate.demo.site.Blade;
 
 /** The control groups of machines that systemd boots: one branch of this host's hierarchy for each machine. */
-final class ControlGroups {
+public final class ControlGroups {
     /** Machines of the same name share a branch, so the JVMs of a build take turns by a lock on this file. */
     private static final Path TURN = Build.HOME.resolve("system-tests/target/control-groups.lock");
     /** Open and locked while it is this JVM's turn, otherwise null. */
@@ -21,7 +21,7 @@ final class ControlGroups {
     private ControlGroups() {}
 
     /** Waits until no other test has branches; skips the test where none can be created. */
-    static synchronized void require() throws IOException {
+    public static synchronized void require() throws IOException {
         if (turn == null) {
             turn = FileChannel.open(TURN, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             turn.lock();
@@ -43,7 +43,7 @@ final class ControlGroups {
     }
 
     /** Removes the branches, which the kernel keeps even when they are empty, and ends this test's turn. */
-    static synchronized void remove() {
+    public static synchronized void remove() {
         if (turn == null) {
             return;
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Patches that go wrong. A node's file /etc/broken makes the service's start fail there, and /etc/dying its run. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("part-walks")
+@Tag("part-patches")
 class FailedPatchTest extends OnDrilledCluster {
     FailedPatchTest() {
         super(Layout.THREE, "failed-patch");

@@ -4,65 +4,77 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
 import java.time.Duration;
-import java.util.stream.IntStream;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.Polling;
 
-/** Kills the command in each of its steps, and repeats it on another member. */
+/** A walk goes on by itself, whatever becomes of its terminal, its driver, or the driver's node. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-walks")
 class InterruptedWalkTest extends OnDrilledCluster {
-    private static final String KILL_AT = """
-            setsid quorate %s > /tmp/walk 2>&1 < /dev/null &
-            # The status could miss a short step.
-            until grep -aqs 'it.is.at.step.%d.of' /var/lib/cluster/rgmanager.attributes; do
-                kill -s 0 $! || { cat /tmp/walk >&2; exit 1; }
-                sleep 0.1
-            done
-            kill -s KILL -- -$!""";
+    private static final String DRIVER = "$(cat /run/quorate-locks/walk-driver.pid)";
+    /** A command that counts its runs in a file, and ends when the test says so. */
+    private static final String WAITING = "'echo ran >> /var/%1$s; until [ -e /var/%1$s.go ]; do sleep 0.1; done'";
 
     InterruptedWalkTest() {
         super(Layout.THREE, "interrupted-walk");
     }
 
-    private void killAt(int step, int node, String words) {
-        node(node).run(Duration.ofMinutes(10), "sh", "-c", KILL_AT.formatted(words, step)).text();
-        // A node may be joining just now, and the check then says that it does not know.
-        String check = Polling.await("a check that knows the services", Cluster.PATIENCE, Duration.ofMillis(500))
-                .until(() -> node(node).run(Cluster.PATIENCE, "quorate", "check", "-t", "20").out(),
-                        text -> !text.contains("state of the services is unknown"));
-        assertThat(check).contains("has not finished");
+    private Optional<Blade> driver() {
+        return cluster.nodes().stream().filter(Blade::isOn).filter(node -> node.run("sh", "-c",
+                "grep -qa walk-driver /proc/" + DRIVER + "/cmdline").success()).findFirst();
     }
 
-    private void interruptEachStep(int steps, String words) {
+    private static boolean isStored(Blade node, String pattern) {
+        return node.run("grep", "-aqs", pattern, "/var/lib/cluster/rgmanager.attributes").success();
+    }
+
+    /** Kills the driver in each step that it has begun, and returns the report. */
+    private String killInEachStep(int steps, String words) {
         String before = sh(node(2), "sed 1d /etc/cluster/cluster.conf");
-        IntStream.rangeClosed(1, steps).forEach(step -> killAt(step, 2 + step % 2, words));
+        quorate(2, 0, words);
         assertThat(quorate(2, 1, "drill --crash --force")).contains("has not finished");
-
-        assertThat(quorate(2, 0, words)).contains("All steps have passed");
-
+        for (int step = 0; step < steps; step++) {
+            String began = ";began " + step + " ";
+            cluster.await("step " + step + " begins", () -> isStored(node(3), began) || !isStored(node(3), "walk"));
+            driver().ifPresent(node -> node.run("sh", "-c", "kill -s KILL " + DRIVER));
+        }
+        String report = quorate(3, 0, "drill --continue");
         assertThat(sh(node(2), "sed 1d /etc/cluster/cluster.conf")).isEqualTo(before);
+        return report;
+    }
+
+    /** Starts a patch of node3 from another node, and returns when its command runs. */
+    private void startWaitingPatch(int from, String name) {
+        quorate(from, 0, "node patch --node node3 --force --no-wait -- " + WAITING.formatted(name));
+        cluster.await("the command runs", () -> NodeFiles.exists(node(3), "var/" + name));
+    }
+
+    private String finishWaitingPatch(String name) {
+        sh(node(3), "touch /var/" + name + ".go");
+        String report = quorate(3, 0, "node patch --continue");
+        assertThat(sh(node(3), "cat /var/" + name)).hasLineCount(1);
+        return report;
     }
 
     @Test
-    void aSignalPrintsHowToGoOn() {
-        assertThat(sh(node(2), """
-                quorate drill --force > /tmp/drill 2>&1 &
-                until grep -qs '^Step 2' /tmp/drill; do sleep 0.1; done
-                kill $!; wait; cat /tmp/drill""")).contains("interrupted; repeat the command");
-        assertThat(quorate(3, 0, "drill --abort")).doesNotContain("interrupted;");
-        assertThat(owner()).isEqualTo(node(1));
-    }
-
-    @Test
-    void aDrillOfTheServices() {
+    void aDrillGoesOnWithoutItsTerminal() {
         quorate(1, 4, "drill");
-        interruptEachStep(3, "drill --force");
+        assertThat(sh(node(2), """
+                quorate drill --hold 2 --force > /tmp/drill 2>&1 &
+                until grep -qs '^Step 1' /tmp/drill; do sleep 0.1; done
+                kill $!; wait; cat /tmp/drill""")).contains("interrupted, but it goes on");
+        assertThat(sh(node(3), "quorate status")).contains("quorate drill is running");
+        cluster.await("it ends", () -> !isStored(node(1), "walk") && driver().isEmpty());
+
+        assertThat(quorate(1, 0, "drill --force")).contains("while nobody watched", "All steps have passed");
 
         assertThat(owner()).isEqualTo(node(1));
+        assertThat(sh(node(3), "quorate history")).contains("the drill finished", "shop was down for");
         assertThat(quorate(1, 0, "check -v -t 20")).contains("shop ran on node2", "shop ran on node3")
                 .doesNotContain("has not run");
         sh(node(1), "quorate service set shop " + Layout.ADDRESS + " sleeptime=0");
@@ -70,62 +82,145 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
-    void aDrillOfTheFencing() {
-        interruptEachStep(4, "drill --fence --node node1 --force");
+    void aFencingSurvivesTheDeathOfItsDriverInEachStep() {
+        killInEachStep(4, "drill --fence --node node1 --force --no-wait");
 
         assertThat(owner()).isEqualTo(node(1));
         assertThat(quorate(1, 0, "check -v -t 20")).contains("proven: method 1 fenced node1");
     }
 
     @Test
-    void aPatch() {
+    void aPatchSurvivesTheDeathOfItsDriverInEachStep() {
         int boots = cluster.boots().get(node(1));
 
-        interruptEachStep(4, "node patch --reboot --node node1 --force -- 'sleep 8; echo \"$0\" >> /var/patched'");
+        try (var meter = new OutageMeter(cluster.service())) {
+            meter.assertAgreesWith(killInEachStep(4, "node patch --reboot --node node1 --hold 2 --force --no-wait"
+                    + " -- 'sleep 3; echo ran >> /var/patched'"));
+        }
 
+        assertThat(cluster.boots().get(node(1))).isEqualTo(boots + 1);
         assertThat(sh(node(1), "cat /var/patched")).hasLineCount(1);
-        assertThat(cluster.boots().get(node(1))).isGreaterThan(boots);
     }
 
     @Test
-    void aSplitNetworkCutsTheCommandOffAndTheMajorityGoesOn() {
-        String words = "node patch --node node1 --force --"
-                + " 'echo ran >> /var/split; until [ -e /var/healed ]; do sleep 0.1; done'";
-        sh(node(2), "setsid quorate " + words + " > /tmp/walk 2>&1 < /dev/null &");
-        cluster.await("the patch runs", () -> node(1).run("test", "-e", "/var/split").success());
+    void anotherMemberFencesTheNodeOfTheCommand() {
+        int boots = cluster.boots().get(node(2));
+
+        assertThat(quorate(2, 5, "drill --fence --node node2 --force")).contains("node2 is about to be fenced");
+
+        assertThat(quorate(1, 0, "drill --fence --node node2 --force")).contains("All steps have passed");
+        assertThat(cluster.boots().get(node(2))).isEqualTo(boots + 1);
+    }
+
+    @Test
+    void aPatchThatRestartsTheDaemonsOfItsOwnNodeGetsNobodyFenced() {
+        long began = System.nanoTime();
+
+        assertThat(quorate(2, 0, "node patch --node node2 --force -- 'quorate stop && quorate start'"))
+                .contains("| Stopping rgmanager", "All steps have passed");
+
+        assertThat(cluster.fencedSince(began)).isEmpty();
+    }
+
+    @Test
+    void anOrderlyStopEndsAPausedDriverAndGetsNobodyFenced() {
+        long began = System.nanoTime();
+        startWaitingPatch(2, "paused");
+        Blade first = driver().orElseThrow();
+
+        sh(first, "kill -s STOP " + DRIVER + "; for one in rgmanager fenced cman ccsd; do /etc/init.d/$one stop; done");
+
+        cluster.await("another driver", () -> driver().filter(node -> !node.equals(first)).isPresent());
+        sh(first, "! test -d /proc/" + DRIVER + " && quorate start");
+        finishWaitingPatch("paused");
+        assertThat(cluster.fencedSince(began)).isEmpty();
+    }
+
+    @Test
+    void theReportHasTheOutageOfAPowerCutThatTookTheDriver() {
+        try (var meter = new OutageMeter(cluster.service())) {
+            startWaitingPatch(1, "cut");
+            assertThat(driver()).contains(node(1));
+
+            node(1).powerOff();
+
+            cluster.await("the service is back", () -> cluster.owner().equals(Optional.of(node(2))));
+            node(1).powerOn();
+            cluster.await("node1 is back",
+                    () -> node(3).run("sh", "-c", "clustat | grep 'node1 .*Online, rgmanager'").success());
+            sh(node(3), "quorate service clear shop");
+            meter.assertAgreesWith(finishWaitingPatch("cut"));
+        }
+    }
+
+    @Test
+    void aCommandThatLostItsPowerIsNotRunAgain() {
+        startWaitingPatch(1, "lost");
+
+        node(3).powerOff();
+        node(3).powerOn();
+
+        assertThat(quorate(1, 1, "node patch --continue --quiet")).contains("it is not run again", "stays drained");
+        assertThat(sh(node(3), "cat /var/lost")).hasLineCount(1);
+        sh(node(1), "quorate node resume node3");
+    }
+
+    @Test
+    void aSplitNetworkCutsTheDriverOffAndTheMajorityGoesOn() {
+        startWaitingPatch(2, "split");
+        Blade cut = driver().orElseThrow();
         long split = System.nanoTime();
 
-        node(2).links(Links.NONE);
+        cut.links(Links.NONE);
         try {
             cluster.await("a node is fenced", () -> !cluster.fencedSince(split).isEmpty());
         } finally {
-            node(2).links(Links.BOTH);
-            sh(node(1), "touch /var/healed");
+            cut.links(Links.BOTH);
         }
 
-        cluster.await("node2 is back",
-                () -> node(3).run("sh", "-c", "clustat | grep 'node2 .*Online, rgmanager'").success());
-        assertThat(cluster.fencedSince(split)).containsOnly("blade 2 off");
-        assertThat(sh(node(3), "quorate service clear shop && quorate status")).contains("has not finished");
-        assertThat(quorate(3, 0, words)).contains("All steps have passed");
-        assertThat(sh(node(1), "cat /var/split")).hasLineCount(1);
+        cluster.await("all are back", () -> node(3).run("sh", "-c", "clustat -x | grep -c ' rgmanager=.1'").out()
+                .strip().equals("3"));
+        assertThat(cluster.fencedSince(split)).containsOnly("blade " + cut.number() + " off");
+        sh(node(3), "quorate service clear shop");
+        finishWaitingPatch("split");
     }
 
     @Test
-    void aFailingPatchTouchesNoFurtherNodeAndKeepsASecondWalkOut() {
-        assertThat(quorate(1, 1, "node patch --force -- quorate drill --force")).contains("a drill or patch is running",
-                "run the command on node2, has failed").containsPattern("drain node3 +not taken");
-        sh(node(1), "quorate node resume node2");
+    void theOutputComesAsItIsWrittenAndAnAbortEndsTheCommand() {
+        sh(node(1), "setsid quorate node patch --node node3 --force -- 'echo Hunter2; sleep 987' > /tmp/walk 2>&1"
+                + " < /dev/null &");
+        cluster.await("the output", () -> NodeFiles.text(node(1), "tmp/walk").contains("| Hunter2"));
+        assertThat(sh(node(2), "! grep -ra Hunter2 /var/lib/cluster /var/log/cluster")).isEmpty();
+        assertThat(Cluster.asNobody(node(3), "grep -ras Hunter2 /var/lib/cluster /var/log/cluster /run").out())
+                .isEmpty();
+
+        assertThat(quorate(2, 0, "drill --abort")).contains("exited with 143", "node3 stays drained");
+
+        sh(node(1), "quorate node resume node3");
+        Polling.await("nothing is left", Cluster.PATIENCE, Duration.ofMillis(200)).until(() -> !node(3).run("sh", "-c",
+                "ls -d /var/lib/cluster/patch-* || grep -la 'sleep.98[7]\\|wal[k].serve' /proc/*/cmdline").success());
     }
 
     @Test
-    void aNodeThatWasResumedMeanwhileIsNotFenced() {
+    void nodesWithoutWorkAreSkippedAndOnlyANeededRebootIsMade() {
         var boots = cluster.boots();
-        node(1).run(Cluster.PATIENCE, "sh", "-c", KILL_AT.replace("is.at", "has.passed")
-                .formatted("drill --fence --node node2 --force", 1)).text();
-        sh(node(1), "quorate node resume node2 --force");
+        sh(node(3), "touch /var/outdated");
 
-        assertThat(quorate(1, 1, "drill --fence --node node2 --force")).contains("somebody has resumed node2");
+        assertThat(quorate(1, 0, "node patch --force --hold 1 --only-if 'test -e /var/outdated' --reboot-if false"
+                + " -- rm /var/outdated")).contains("node1 has nothing to do", "node3 needs no reboot",
+                "No service was interrupted");
+
+        assertThat(cluster.boots()).isEqualTo(boots);
+        assertThat(quorate(1, 1, "node patch --force --only-if misspelt -- true")).contains("exited with 127");
+    }
+
+    @Test
+    void aNodeThatWasResumedMeanwhileIsNotRebooted() {
+        var boots = cluster.boots();
+
+        assertThat(quorate(1, 1, "node patch --reboot --node node2 --force -- quorate node resume node2"))
+                .contains("somebody has resumed node2");
+
         assertThat(cluster.boots()).isEqualTo(boots);
     }
 
@@ -141,9 +236,9 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
-    void anAbortTakesTheDrainAndTheMoveBack() {
-        quorate(1, 5, "drill --fence --node node1 --force");
-        killAt(1, 2, "drill --fence --node node1 --force");
+    void anAbortCutsAWaitShortAndTakesTheMoveBack() {
+        quorate(2, 0, "drill --node node2 --hold 1h --force --no-wait");
+        cluster.await("it has moved", () -> cluster.owner().equals(Optional.of(node(2))));
 
         quorate(3, 0, "drill --abort");
 

@@ -34,7 +34,7 @@ abstract class OnDrilledCluster extends OneCluster {
     @AfterEach
     void nothingIsLeft() {
         assertThat(cluster.service().twoOwners()).isEmpty();
-        assertThat(sh(node(1), "quorate status")).doesNotContain("drained", "has not finished");
+        assertThat(sh(node(1), "quorate status")).doesNotContain("drained", "has not finished", "is running");
     }
 
     Blade node(int number) {

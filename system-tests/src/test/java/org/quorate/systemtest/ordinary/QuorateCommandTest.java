@@ -340,7 +340,7 @@ class QuorateCommandTest extends OneCluster {
 
             exits(0, "quorate service set shop " + Layout.ADDRESS + " sleeptime=0");
             assertThat(exits(0, "quorate node patch --node node1 --force -- 'echo ran >> /var/patched'"))
-                    .contains("All steps have passed").doesNotContain("earlier call");
+                    .contains("All steps have passed");
             assertThat(exits(0, "cat /var/patched")).hasLineCount(1);
         } finally {
             cluster.nodes().forEach(UserLocks::release);
@@ -371,11 +371,11 @@ class QuorateCommandTest extends OneCluster {
 
     @Test
     @Tag("nightly")
-    void aPatchWaitsForTheCommandOfAnOlderReleaseAndSaysSo() {
+    void aPatchWaitsForTheCommandOfAnOlderRelease() {
         assertThat(exits(0, """
                 setsid flock -o /run/cluster sh -c '
-                    until grep -qs "earlier call" /tmp/patch; do sleep 0.1; done
-                    sleep 2; echo old >> /var/order' < /dev/null > /dev/null 2>&1 &
+                    until grep -qs "^Step 2" /tmp/patch; do sleep 0.1; done
+                    sleep 4; echo old >> /var/order' < /dev/null > /dev/null 2>&1 &
                 timeout 120 quorate node patch --node node1 --force -- 'echo new >> /var/order' > /tmp/patch
                 cat /var/order""")).endsWith("old\nnew\n");
     }

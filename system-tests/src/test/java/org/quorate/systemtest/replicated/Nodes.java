@@ -15,6 +15,7 @@ import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.ControlGroups;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Sites;
@@ -32,6 +33,7 @@ final class Nodes implements AutoCloseable {
     private final Site site;
     private final Path reports;
     private int version = 1;
+    private boolean underSystemd;
 
     /** Powers the nodes on. Their logs go to {@code target/replicated/NAME} at the end. */
     Nodes(Path folder, String name) throws IOException {
@@ -52,6 +54,18 @@ final class Nodes implements AutoCloseable {
         Output.of(LIMIT, List.of("cp", "-a", tree + "/.", disk.toString())).text();
         Output.of(LIMIT, List.of("cp", "-RLp", DISKS + "/disk/.", disk.toString())).text();
         return new Nodes(Files.createDirectories(folder.resolve("none")), disk.getParent(), folder, name);
+    }
+
+    /** Nodes that systemd boots, and shuts down in order for a reboot. */
+    static Nodes underSystemd(Path folder, String name) throws IOException {
+        Needs.programs("/usr/lib/systemd/systemd");
+        ControlGroups.require();
+        Path disk = Files.createDirectories(folder.resolve("disks/disk"));
+        Output.of(LIMIT, List.of("cp", "-RLp", DISKS + "/disk/.", DISKS + "/systemd/.", disk.toString())).text();
+        Files.delete(disk.resolve("etc/init.d/cluster.sh"));
+        var nodes = new Nodes(Build.TREE, disk.getParent(), folder, name);
+        nodes.underSystemd = true;
+        return nodes;
     }
 
     /** Waits for the daemons. Tests change the servers' files, so these must not be the machine's own. */
@@ -137,6 +151,10 @@ final class Nodes implements AutoCloseable {
     public void close() throws IOException {
         try (site) {
             Sites.report(site, reports);
+        } finally {
+            if (underSystemd) {
+                ControlGroups.remove();
+            }
         }
     }
 }

@@ -14,7 +14,7 @@ import org.quorate.systemtest.kit.BladeReboot;
 import org.quorate.systemtest.kit.BladeSsh;
 import org.quorate.systemtest.kit.Needs;
 
-/** Drills and patches of three nodes, and then of two, while a client commits. */
+/** Drills of three nodes, and then of two, while a client commits. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-walks")
@@ -50,11 +50,6 @@ class PostgresDrillTest {
                 nodes.awaitCheck(1, "OK:");
                 walk(1, 0, "drill");
                 assertThat(walk(2, 0, "drill --crash --node node1")).contains("db came back on node2, as predicted");
-                nodes.sh(1, "quorate service clear db");
-                long patchBegan = System.nanoTime();
-                walk(1, CONTINUE_ELSEWHERE, "node patch --reboot");
-                assertThat(walk(2, 0, "node patch --reboot")).containsOnlyOnce("db stops");
-                assertThat(nodes.site().switchedSince(patchBegan)).as("a patch fences no node").isEmpty();
             }
         }
     }

@@ -9,11 +9,14 @@ import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Output;
 import org.quorate.system.Version;
+import org.quorate.systemtest.kit.BladeSsh;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Releases;
@@ -35,6 +38,38 @@ class PostgresUpgradeTest {
 
             assertThat(nodes.site().switchedSince(Long.MIN_VALUE)).as("nobody was fenced").isEmpty();
             assertThat(before.brokenBy(ScriptedCalls.on(nodes))).isEmpty();
+        }
+    }
+
+    /** The last release has no packages here, so the patch unpacks the tree. An unfinished patch of it comes first. */
+    @Test
+    @Tag("nightly")
+    @Tag("part-patches")
+    void aPatchUpgradesAllNodesOnceTheFirstHasTheFiles(@TempDir Path folder) throws Exception {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster", "/usr/sbin/sshd");
+        try (var nodes = Nodes.withCopiesOf(Releases.tree(Releases.LAST), folder, "upgrade-by-patch")) {
+            PostgresRecipe.setUp(nodes);
+            Nodes.ALL.forEach(node -> nodes.sh(node, BladeSsh.START));
+            nodes.awaitCheck(1, "OK:");
+            String old = "quorate node patch --node node3 --force -- 'echo ran >> /srv/shared/old; sleep 3'";
+            nodes.sh(1, old + " > /dev/null & until [ -e /srv/shared/old ]; do sleep 0.1; done; kill -s KILL $!");
+            install(nodes, 1);
+            assertThat(nodes.sh(1, old + " && cat /srv/shared/old")).endsWith("All steps have passed.\nran");
+
+            Output.of(Duration.ofMinutes(1), List.of("tar", "-C", Build.TREE.toString(), "-cf",
+                    nodes.blade(1).root().orElseThrow() + "/srv/shared/new.tar", "usr")).text();
+            try (var commits = new Commits(nodes)) {
+                var pause = commits.pauseDuring(() -> System.out.println(nodes.blade(1).run(Duration.ofMinutes(10),
+                        "sh", "-c", "exec 2>&1; quorate node patch --force --hold 3 -- 'tar -C / --no-overwrite-dir"
+                                + " --keep-directory-symlink -xf /srv/shared/new.tar && quorate stop && quorate start'")
+                        .text()));
+                System.out.println("the client's longest pause was " + pause.toMillis() + " ms");
+                commits.assertNoneLost();
+            }
+
+            Nodes.ALL.forEach(node -> assertThat(nodes.sh(node, "cat /var/log/cluster/cmand.log"))
+                    .contains("cmand " + Version.NUMBER + " started"));
+            assertThat(nodes.site().switchedSince(Long.MIN_VALUE)).as("nobody was fenced").isEmpty();
         }
     }
 

@@ -32,6 +32,7 @@ import org.quorate.tools.admin.setup.PortProbe;
 import org.quorate.tools.admin.setup.SetupCommand;
 import org.quorate.tools.admin.status.StatusCommand;
 import org.quorate.tools.admin.walk.DrillCommand;
+import org.quorate.tools.admin.walk.Driver;
 import org.quorate.tools.admin.walk.PatchCommand;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.JsonText;
@@ -78,7 +79,7 @@ public final class Quorate {
                 NodeCommand.class, FenceCommand.class, PostgresCommand.class, ConfigCommand.class,
                 HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
                 DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
-                DrillCommand.class,
+                DrillCommand.class, Driver.class,
                 SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, DestroyCommand.class,
                 Overview.HelpCommand.class, Completion.class,
                 Completion.NextNames.class, PortProbe.class, FenceProbe.class, PlatformProbe.class, LogProbe.class);

@@ -9,9 +9,10 @@ import org.quorate.api.rgmanager.ServiceName;
  *
  * @param nodes   the names of all nodes by id
  * @param members the node ids of the members
+ * @param managers those of the members whose rgmanager takes part, and is not ending
  */
 public record AgentView(int self, boolean quorate, SortedMap<Integer, String> nodes, List<Integer> members,
-        List<NodeAttribute> attributes, List<Running> resources) {
+        List<Integer> managers, List<NodeAttribute> attributes, List<Running> resources) {
     /**
      * A resource of an instance that may be running.
      *

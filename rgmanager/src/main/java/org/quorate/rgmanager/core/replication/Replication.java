@@ -181,7 +181,7 @@ public final class Replication {
     private AgentView view() {
         var nodes = context.configuration().nodes();
         return new AgentView(context.self(), context.quorate(), nodes,
-                nodes.keySet().stream().filter(context.members()::isMember).toList(),
+                nodes.keySet().stream().filter(context.members()::isMember).toList(), context.members().online(),
                 context.attributes().all().stream().filter(value -> !AttributeNames.isOwn(value.name())).toList(),
                 rows().flatMap(InstanceRows::running).toList());
     }

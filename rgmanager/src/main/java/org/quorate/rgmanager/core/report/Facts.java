@@ -70,7 +70,14 @@ public final class Facts {
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
                 replication.findings(), new StandingOrders(context).facts(), sightings(), breaches(),
-                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).stream().toList());
+                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).map(this::withDriver).stream()
+                        .toList());
+    }
+
+    private WalkNote withDriver(WalkNote walk) {
+        return walk.drivenBy(context.members().online().stream()
+                .filter(node -> context.attribute(node, WalkNote.DRIVER).isPresent()).findFirst().map(context::nameOf)
+                .orElse(""));
     }
 
     private List<ServiceFacts.Breach> breaches() {

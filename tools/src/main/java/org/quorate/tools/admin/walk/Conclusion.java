@@ -8,6 +8,7 @@ record Conclusion(Result result, String message) {
     enum Result {
         PASSED(0),
         PLANNED(0),
+        STARTED(0),
         ABORTED(0),
         FAILED(1),
         REFUSED(4),

@@ -40,8 +40,7 @@ record Course(Journal journal) {
         }
         // Release 0.5.0 visited the nodes in another order than it planned them.
         var next = open.stream().filter(index -> isVisit(index) && hasBegunVisit(journal.step(index).node()))
-                .findFirst().or(() -> open.stream().filter(index -> isVisit(index) && !isOwnFencing(index, self))
-                        .findFirst().filter(_ -> fences())).or(() -> open.stream().findFirst());
+                .findFirst().or(() -> open.stream().findFirst());
         if (next.isEmpty()) {
             return new Finish();
         }
@@ -49,8 +48,18 @@ record Course(Journal journal) {
         if (hasNoWork(journal.step(index).node())) {
             return new Skip(index);
         }
-        return isOwnFencing(index, self) && journal.beginning(index).isEmpty() && !journal.step(index).restores()
-                ? new HandOver(index) : new Take(index);
+        return endangers(index, self) ? new HandOver(index) : new Take(index);
+    }
+
+    /**
+     * Whether a step leads to one that may end the driver on this node. A patch is offered to the others only once: if
+     * none of them takes it, this node drives, and goes on when it is back. A fencing needs a witness.
+     */
+    private boolean endangers(int index, String self) {
+        var step = journal.step(index);
+        return step.node().equals(self) && journal.beginning(index).isEmpty()
+                && (step.kind() == Kind.DRAIN || step.patches() || step.fences())
+                && !(journal.mode().patches() && journal.isHandedOver(self));
     }
 
     private Turn cleanUp(List<Integer> open) {
@@ -110,14 +119,6 @@ record Course(Journal journal) {
     private boolean hasBegunVisit(String node) {
         return any(index -> isVisit(index) && journal.step(index).node().equals(node)
                 && journal.beginning(index).isPresent());
-    }
-
-    private boolean fences() {
-        return any(index -> journal.step(index).fences());
-    }
-
-    private boolean isOwnFencing(int index, String self) {
-        return isVisit(index) && journal.step(index).node().equals(self) && fences();
     }
 
     private boolean hasToRestore(int index) {

@@ -31,7 +31,7 @@ public final class DrillCommand implements Callable<Integer> {
         if ((fence || crash) && !services.isEmpty()) {
             throw new WrongInput("a drill of the fencing takes no service; choose nodes with --node");
         }
-        return options.run(crash ? WalkMode.CRASH : fence ? WalkMode.FENCE : WalkMode.SERVICES,
-                services, List.of());
+        return options.run(new WalkRequest(crash ? WalkMode.CRASH : fence ? WalkMode.FENCE : WalkMode.SERVICES,
+                services));
     }
 }

@@ -10,6 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.event.ClusterEvent;
+import org.quorate.event.store.EventRecorder;
 import org.quorate.fencing.ReservationKey;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.read.StatusReader;
@@ -35,6 +37,8 @@ import org.quorate.wire.internal.Proof;
 
 /** One step that fences or reboots a node. Only a new boot of that very node, and of no other, lets it pass. */
 record NodeResets(StepContext context) {
+    static final String BY_COMMAND = "the command has rebooted the node";
+
     /** A node that is still a member this long after two token timeouts was not hit. */
     private static final Duration SILENCING = Duration.ofSeconds(20);
     private static final Duration PROBES = Duration.ofSeconds(20);
@@ -67,7 +71,10 @@ record NodeResets(StepContext context) {
 
     Walk.Taken take() throws IOException, InterruptedException, Walk.Elsewhere {
         if (step().kind() == WalkStep.Kind.REBOOT && !context.hasBegun() && isRebootedByCommand()) {
-            return Walk.Taken.skipped("the command has rebooted the node");
+            return Walk.Taken.skipped(BY_COMMAND);
+        } else if (step().kind() == WalkStep.Kind.REBOOT && !context.hasBegun() && context.terms().asksReboot()
+                && !new NodeCommands(context).holds("reboot-if")) {
+            return Walk.Taken.skipped(node() + " needs no reboot");
         }
         var prediction = Optional.<Prediction>empty();
         if (!context.hasBegun() || !hasHit()) {
@@ -89,7 +96,7 @@ record NodeResets(StepContext context) {
     }
 
     /** Stores that the step begins, with the present boot of each member. */
-    void begin() throws IOException {
+    void begin() throws IOException, InterruptedException {
         var boots = boots();
         if (!boots.containsKey(node())) {
             throw new IOException(node() + " does not tell when it has booted; it may have an older release");
@@ -100,8 +107,12 @@ record NodeResets(StepContext context) {
 
     /** Whether the node has booted since the step began, and takes part again. */
     boolean isBack() throws IOException {
-        return rebooted().contains(node()) && (step().fences() || context.status().nodes().stream()
-                .anyMatch(one -> one.name().equals(node()) && one.rgmanager()));
+        return rebooted().contains(node()) && (step().fences() || takesPart());
+    }
+
+    /** Whether the node is a member, and its rgmanager runs. */
+    boolean takesPart() throws IOException {
+        return context.status().nodes().stream().anyMatch(one -> one.name().equals(node()) && one.rgmanager());
     }
 
     void awaitReturn() throws IOException, InterruptedException {
@@ -116,7 +127,12 @@ record NodeResets(StepContext context) {
         } else if (rebooted().contains(node())) {
             return node() + " has booted, but its rgmanager does not run";
         } else if (step().kind() == WalkStep.Kind.REBOOT) {
-            new NodeScripts(node()).requireUnrefusedReboot();
+            var refusal = new NodeTurns(context).answer("reboot").filter(one -> one.isFinal() && !one.is("0")
+                    && !one.is("lost"));
+            if (refusal.isPresent()) {
+                throw new IOException(("reboot has exited with " + refusal.get().status() + " on " + node() + ": "
+                        + refusal.get().text()).replaceFirst(": $", ""));
+            }
         }
         return node() + " has not gone down for its reboot";
     }
@@ -134,32 +150,44 @@ record NodeResets(StepContext context) {
     private Prediction reset() throws IOException, InterruptedException, Walk.Elsewhere {
         boolean own = node().equals(active().status().node());
         if (own && step().fences()) {
-            context.ledger().save("it waits at ", context.index(), "");
+            context.ledger().save("it waits for another member at ", context.index(), "");
             throw new Walk.Elsewhere(node() + " cannot watch its own fencing");
         }
         var prediction = requireDispensable();
         var before = active().status();
         begin();
         if (step().kind() == WalkStep.Kind.REBOOT) {
-            new NodeScripts(node()).reboot();
-            if (own) {
-                throw new Walk.Elsewhere(node() + " reboots now");
-            }
+            new NodeTurns(context).give("reboot", "");
         } else if (step().subject().isEmpty()) {
-            starveWatchdog(before);
+            try (var _ = context.ledger().aborts().shield()) {
+                starveWatchdog(before);
+            }
         } else {
             // Nobody could store this afterwards.
             context.ledger().save("it is at ", context.index(), ", run from " + before.node() + "; if "
                     + before.node() + " went off instead, correct the plug or address of " + node() + " first");
-            runMethod(before);
+            try (var _ = context.ledger().aborts().shield()) {
+                runMethod(before);
+            }
         }
         return prediction;
     }
 
     private void starveWatchdog(ClusterStatus before) throws IOException, InterruptedException {
-        new NodeScripts(node()).starveWatchdog(WatchdogConfig.of(active().config()).orElseThrow(() ->
-                new IOException("cluster.conf has no watchdog any more")), step().kind() == WalkStep.Kind.FENCE);
-        context.watch().reset(node(), context.ledger().now());
+        var watchdog = WatchdogConfig.of(active().config()).orElseThrow(() ->
+                new IOException("cluster.conf has no watchdog any more"));
+        EventRecorder.ofCommand(context.paths()).recordNow(new ClusterEvent.Ordered(ClusterEvent.Ordered.Verb.FENCE,
+                node(), "", context.terms().by(), ActiveConfig.PROGRAM));
+        var turns = new NodeTurns(context);
+        turns.give("starve", watchdog.timeout().toSeconds() + (step().kind() == WalkStep.Kind.FENCE ? " alone"
+                : " both"));
+        context.patience().require(() -> turns.answer("starve").filter(NodeTurns.Answer::isFinal).isPresent()
+                || !context.status().has(node()) ? Optional.empty() : Optional.of(node() + " does not answer"));
+        var refusal = turns.answer("starve").filter(one -> one.isFinal() && !one.is("0"));
+        if (refusal.isPresent()) {
+            throw new IOException(node() + ": " + (refusal.get().text().isEmpty() ? "cannot stop feeding its watchdog"
+                    : refusal.get().text()));
+        }
         requireHit(awaitDepartures(before));
     }
 
@@ -248,10 +276,10 @@ record NodeResets(StepContext context) {
         }
     }
 
-    private void prove() throws IOException {
+    private void prove() throws IOException, InterruptedException {
         var proof = step().proof().at(context.journal().beginning(context.index()).orElseThrow().atMs());
-        if (proof.kind().equals(Proof.WATCHDOG)) {
-            new NodeScripts(node()).requireFiredWatchdog();
+        if (proof.kind().equals(Proof.WATCHDOG) && !new NodeTurns(context).take("fired").is("0")) {
+            throw new IOException(node() + ": its watchdog device has not fired in time");
         }
         var fingerprint = new Provable(active().config()).fingerprint(proof);
         // In a crash, the timer may have stood in for the watchdog.
@@ -293,7 +321,12 @@ record NodeResets(StepContext context) {
     }
 
     private static String word(Map.Entry<String, String> boot) {
-        return boot.getKey() + "=" + Integer.toHexString(boot.getValue().hashCode());
+        return word(boot.getKey(), boot.getValue());
+    }
+
+    /** How the mark of a step names one boot of a node. */
+    static String word(String node, String boot) {
+        return node + "=" + Integer.toHexString(boot.hashCode());
     }
 
     private SortedMap<String, String> boots() throws IOException {

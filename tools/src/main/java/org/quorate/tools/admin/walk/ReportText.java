@@ -27,7 +27,7 @@ record ReportText(WalkReport report) {
         return ms < 0 ? "unknown" : ms == 0 ? "none" : String.format(Locale.ROOT, "%.1f s", Math.ceil(ms / 100.0) / 10);
     }
 
-    private static long total(List<Outage> outages) {
+    static long total(List<Outage> outages) {
         return outages.stream().mapToLong(Outage::millis).sum();
     }
 

@@ -42,6 +42,7 @@ final class ServiceFeed implements FrameClient.Listener<RgEvent> {
                 Hello.of(ActiveConfig.PROGRAM), feed);
         try {
             client.call(new RgRequest.Subscribe(), ANSWER_LIMIT);
+            new RecordedOutages(journal).read(active.paths());
             feed.catchUp(journal, active.status());
             return client;
         } catch (IOException | RefusedException failed) {
@@ -61,13 +62,15 @@ final class ServiceFeed implements FrameClient.Listener<RgEvent> {
         }
     }
 
-    /** What has changed while nobody watched is known only by the time of its record, in whole seconds. */
+    /** What the record of events lacks is known only by the time of the last change, in whole seconds. */
     private synchronized void catchUp(Journal journal, ClusterStatus status) {
         for (var service : status.services()) {
             if (heard.contains(service.name()) || !hasOwner(service.name())) {
                 continue;
             }
-            if (service.isRecordedAs(ServiceState.STARTED) || service.isRecordedAs(ServiceState.MIGRATING)) {
+            if (!status.knows(service)) {
+                journal.down(service.name(), service.owner(), System.currentTimeMillis());
+            } else if (service.isRecordedAs(ServiceState.STARTED) || service.isRecordedAs(ServiceState.MIGRATING)) {
                 watch.changed(service.name(), service.owner(), service.sinceMs());
             } else if (service.sinceMs() > journal.beganMs() && !service.isRecordedAs(ServiceState.DISABLED)) {
                 journal.down(service.name(), service.lastOwner(), service.sinceMs());

@@ -112,7 +112,7 @@ record ServiceMoves(StepContext context) {
         }
         var hold = context.terms().hold();
         context.gate().keep(Touched.ofServices(services.stream().map(ServiceName::parse).toList()), hold,
-                () -> course.movedBy(context.index()).stream().skip(earlier.size())
+                () -> course.movedBy(context.index()).stream().filter(one -> !earlier.contains(one))
                         .filter(one -> services.contains(one.service())).findFirst()
                         .map(one -> Names.shortName(one.service()) + " has stopped on " + one.from()));
         return Walk.Taken.passed(hold.isZero() ? "" : ShortList.ofServices(services.stream().map(Names::shortName)

@@ -1,7 +1,6 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,13 +19,14 @@ import org.quorate.walk.WalkStep.Kind;
 /**
  * Takes the steps on the real cluster.
  *
- * @param script   the command of a patch
  * @param scrubber removes secrets from what agents have said
  */
-record StepActions(Paths paths, String script, Ledger ledger, OutageWatch watch, UnaryOperator<String> scrubber,
-        PrintWriter progress) implements Walk.Actions {
+record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<String> scrubber)
+        implements Walk.Actions {
     /** For a service that is down, and on which no agent is at work. */
     private static final Duration LAST_WAIT = Duration.ofSeconds(10);
+    /** An event reaches the record a moment after it has happened. */
+    private static final Duration RECORDING = Duration.ofMillis(300);
 
     private StepContext contextOf(int index) throws IOException {
         watch.stepEnded();
@@ -43,8 +43,8 @@ record StepActions(Paths paths, String script, Ledger ledger, OutageWatch watch,
             case RETURN -> new ServiceMoves(context).putBack();
             case DRAIN -> new Drains(context).drain();
             case RESUME -> new Drains(context).resume();
-            case ASK -> Walk.Taken.PASSED;
-            case RUN -> run(context);
+            case ASK -> new NodeCommands(context).askForWork();
+            case RUN -> new NodeCommands(context).run();
             case FENCE, CRASH, REBOOT -> new NodeResets(context).take();
         };
         boolean endsVisit = kind == Kind.RESUME || kind == Kind.CRASH;
@@ -55,31 +55,17 @@ record StepActions(Paths paths, String script, Ledger ledger, OutageWatch watch,
         return taken;
     }
 
-    private Walk.Taken run(StepContext context) throws IOException, InterruptedException {
-        var resets = new NodeResets(context);
-        if (!context.hasBegun()) {
-            resets.requireDispensable();
-            resets.begin();
-        }
-        var scripts = new NodeScripts(context.step().node());
-        scripts.patch(script, ledger.journal().beganMs(), progress);
-        if (scripts.isAboutToReboot()) {
-            resets.awaitReturn();
-            return Walk.Taken.passed("the command has rebooted the node");
-        }
-        return Walk.Taken.PASSED;
-    }
-
     @Override
     public Walk.Taken stop(int index) throws IOException, InterruptedException {
         var context = contextOf(index);
-        var scripts = new NodeScripts(context.step().node());
-        if (context.step().kind() == Kind.RUN && context.status().has(context.step().node())) {
-            context.patience().require(scripts::runningPatch);
+        var kind = context.step().kind();
+        if (kind == Kind.RUN) {
+            return new NodeCommands(context).end();
+        } else if (kind == Kind.ASK) {
+            new NodeCommands(context).end();
         }
-        boolean done = context.step().kind() == Kind.REBOOT ? new NodeResets(context).isBack()
-                : context.step().kind() == Kind.RUN && scripts.hasPassed(ledger.journal().beganMs());
-        return done ? Walk.Taken.PASSED : new Walk.Taken(Outcome.STOPPED, "");
+        return kind == Kind.REBOOT && new NodeResets(context).isBack() ? Walk.Taken.PASSED
+                : new Walk.Taken(Outcome.STOPPED, "");
     }
 
     @Override
@@ -95,6 +81,8 @@ record StepActions(Paths paths, String script, Ledger ledger, OutageWatch watch,
         var limit = ledger.journal().terms().orElseThrow().timeout();
         new Patience(Collections.min(List.of(limit, LAST_WAIT))).await(() -> down(active, StepActions::mayComeBack));
         new Patience(limit).await(() -> down(active, ServiceMoves::isUnderWay));
+        Thread.sleep(RECORDING);
+        new RecordedOutages(ledger.journal()).read(paths);
     }
 
     static boolean mayComeBack(ClusterStatus.Service service) {

@@ -44,7 +44,7 @@ record StepContext(ActiveConfig active, Ledger ledger, int index, OutageWatch wa
         return journal().beginning(index).orElseThrow().mark();
     }
 
-    void begin() throws Ledger.Unstored {
+    void begin() throws Ledger.Unstored, InterruptedException {
         ledger.begin(index);
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
-import java.util.function.Consumer;
 import org.quorate.walk.Journal.Outcome;
 
 /**
@@ -9,7 +8,14 @@ import org.quorate.walk.Journal.Outcome;
  *
  * @param self the node that drives the walk
  */
-record Walk(Ledger ledger, Actions actions, String self, Consumer<String> progress) {
+record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
+    /** Hears of each step, by its index. */
+    interface Progress {
+        void begins(int index);
+
+        void ended(int index);
+    }
+
     /**
      * The cluster, as far as a walk acts on it. Each call may be repeated after an interruption. An
      * {@link IOException} is the failure of the step, unless it is a {@link Ledger.Unstored}.
@@ -69,14 +75,23 @@ record Walk(Ledger ledger, Actions actions, String self, Consumer<String> progre
     void run() throws IOException, InterruptedException, Elsewhere {
         var journal = ledger.journal();
         while (journal.overMs() == 0) {
-            switch (new Course(journal).next(self)) {
-                case Course.Take(int index) -> attempt(index, () -> actions.take(index));
-                case Course.Skip(int index) -> attempt(index, () -> Taken.skipped(""));
-                case Course.Stop(int index) -> attempt(index, () -> actions.stop(index));
-                case Course.ResumeIfNeeded(int index) -> attempt(index, () -> actions.resumeIfNeeded(index));
+            boolean cleansUp = journal.cleansUp();
+            var turn = new Course(journal).next(self);
+            if (cleansUp != journal.cleansUp()) {
+                continue;
+            }
+            switch (turn) {
+                case Course.Take(int index) -> attempt(index, cleansUp, () -> actions.take(index));
+                case Course.Skip(int index) -> attempt(index, cleansUp, () -> Taken.skipped(""));
+                case Course.Stop(int index) -> attempt(index, cleansUp, () -> actions.stop(index));
+                case Course.ResumeIfNeeded(int index) ->
+                        attempt(index, cleansUp, () -> actions.resumeIfNeeded(index));
                 case Course.HandOver(int index) -> {
-                    ledger.save("it waits at ", index, "");
-                    throw new Elsewhere(self + " cannot watch its own fencing");
+                    if (!journal.isHandedOver(self)) {
+                        journal.handOver(index);
+                    }
+                    ledger.save("it waits for another member at ", index, "");
+                    throw new Elsewhere("the next step is about " + self);
                 }
                 case Course.Finish() -> {
                     actions.awaitServices();
@@ -86,24 +101,33 @@ record Walk(Ledger ledger, Actions actions, String self, Consumer<String> progre
         }
     }
 
-    private void attempt(int index, Attempt attempt) throws IOException, InterruptedException, Elsewhere {
+    /** A step that an abort cuts short stays open, and the course then says what becomes of it. */
+    private void attempt(int index, boolean cleansUp, Attempt attempt)
+            throws IOException, InterruptedException, Elsewhere {
         var journal = ledger.journal();
-        progress.accept("Step " + (index + 1) + " of " + journal.steps().size() + ": " + journal.step(index).words());
+        progress.begins(index);
+        ledger.save(cleansUp ? "it cleans up at " : "it is at ", index, "");
+        if (!cleansUp) {
+            ledger.aborts().expose();
+        }
         Taken taken;
         try {
             taken = attempt.make();
-        } catch (Ledger.Unstored open) {
-            throw open;
-        } catch (IOException failure) {
-            taken = new Taken(Outcome.FAILED, String.valueOf(failure.getMessage()));
+            ledger.aborts().cover();
+        } catch (IOException | InterruptedException | RuntimeException failure) {
+            if (ledger.aborts().cover()
+                    || !cleansUp && journal.isAborted() && failure instanceof InterruptedException) {
+                return;
+            } else if (failure instanceof Ledger.Unstored || failure instanceof InterruptedException) {
+                throw failure;
+            }
+            // Every further driver would meet the same internal error.
+            taken = new Taken(Outcome.FAILED, failure instanceof IOException ? String.valueOf(failure.getMessage())
+                    : "internal error: " + failure);
             new Course(journal).waysBack(index).forEach(journal::plan);
         }
-        boolean failed = taken.outcome() == Outcome.FAILED;
-        String detail = actions.scrub(taken.detail()).strip();
-        if (!detail.isEmpty()) {
-            progress.accept("  " + (failed ? "Failed: " : "") + detail);
-        }
-        journal.end(index, taken.outcome(), detail, ledger.now());
-        ledger.save(failed ? "it has failed at " : "it has passed ", index, "");
+        journal.end(index, taken.outcome(), actions.scrub(taken.detail()).strip(), ledger.now());
+        ledger.save(taken.outcome() == Outcome.FAILED ? "it has failed at " : "it has passed ", index, "");
+        progress.ended(index);
     }
 }

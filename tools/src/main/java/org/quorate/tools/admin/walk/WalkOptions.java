@@ -10,44 +10,36 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.quorate.api.dlm.LockMode;
-import org.quorate.api.dlm.LockSession;
 import org.quorate.health.ClusterStatus;
+import org.quorate.health.Remedy;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
-import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.report.Redaction;
 import org.quorate.tools.admin.walk.Conclusion.Result;
-import org.quorate.tools.ccs.Login;
+import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Table;
+import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.service.Seconds;
 import org.quorate.walk.Journal;
-import org.quorate.walk.PastWalks;
-import org.quorate.walk.WalkMode;
+import org.quorate.walk.WalkProcesses;
 import org.quorate.walk.WalkReport;
+import org.quorate.walk.WalkStep;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.WalkNote;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options of a walk, and its course from the plan to the report. */
+/** The options of a walk, and the command's course from the plan to the report. */
 public final class WalkOptions {
-    /** A process that has just been killed takes a moment to lose its lock. */
-    private static final Duration LOCK_WAIT = Duration.ofSeconds(3);
     /** For a node that is just joining, or a replica that is catching up. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(10);
+    private static final String UNCONFIRMED = "nothing was changed; confirm on a terminal, or add --force";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -59,6 +51,12 @@ public final class WalkOptions {
     private List<String> nodes = new ArrayList<>();
     @Option(names = "--abort", description = "End an unfinished drill or patch, and take back what it has changed.")
     private boolean abort;
+    @Option(names = "--continue", description = "Follow the open drill or patch, or show the report of the last.")
+    private boolean continues;
+    @Option(names = "--no-wait", description = "Only start or abort it, and do not follow it.")
+    private boolean noWait;
+    @Option(names = "--quiet", description = "Do not show the output of a patch's command.")
+    private boolean quiet;
     @Option(names = "--timeout", paramLabel = "TIME", description = "The limit of each wait; 10m by default.")
     private Optional<String> timeout = Optional.empty();
     @Option(names = "--hold", paramLabel = "TIME",
@@ -72,8 +70,8 @@ public final class WalkOptions {
     /** For picocli. */
     public WalkOptions() {}
 
-    boolean aborts() {
-        return abort;
+    boolean meansOpenWalk() {
+        return abort || continues;
     }
 
     private PrintWriter progress() {
@@ -85,36 +83,31 @@ public final class WalkOptions {
     }
 
     /** Returns the exit status. */
-    int run(WalkMode mode, List<String> services, List<String> command) throws IOException,
-            InterruptedException {
-        var terms = terms();
+    int run(WalkRequest asked) throws IOException, InterruptedException {
+        var terms = terms(asked);
         if (html.filter(file -> Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isWritable(file.toAbsolutePath().getParent()))
                 .isPresent()) {
             throw new WrongInput("cannot write " + html.get() + "; name a file in a folder that exists");
+        } else if (abort && continues) {
+            throw new WrongInput("give either '--abort' or '--continue'");
         }
         var active = ActiveConfig.read(Paths.ofSystem());
         for (String node : nodes) {
             active.node(node);
         }
-        var status = active.quorateStatus();
-        Ended ended;
-        try (var session = LockSession.open(active.paths().socket("dlmd"), WalkNote.ATTRIBUTE, 0, _ -> { });
-                var _ = session.tryAcquire("walk", LockMode.EX, LOCK_WAIT).orElseThrow(() ->
-                        new IOException("a drill or patch is running, or waits for its confirmation;"
-                                + " wait for it, or end it with Ctrl-C"))) {
-            ended = walk(active, status, new WalkRequest(mode, services, nodes, command), terms);
-        } catch (RefusedException refused) {
-            throw new IOException(refused.getMessage(), refused);
-        }
-        print(status.cluster(), ended);
+        var call = new Call(active, active.quorateStatus(), asked.on(nodes), terms);
+        var ended = call.run();
+        var scrub = Redaction.of(active.paths(), active.draft().bytes());
+        print(call.status.cluster(), new Ended(ended.journal(), new Conclusion(ended.conclusion().result(),
+                scrub.apply(ended.conclusion().message()).strip()), ended.notes()));
         return ended.conclusion().result().exitStatus();
     }
 
-    private Journal.Terms terms() throws WrongInput {
+    private Journal.Terms terms(WalkRequest request) throws WrongInput {
         try {
-            return new Journal.Terms(ChangeOptions.settleWait(timeout).limit(), Seconds.parse("--hold", hold), false,
-                    Login.ofCaller());
+            return new Journal.Terms(ChangeOptions.settleWait(timeout).limit(), Seconds.parse("--hold", hold),
+                    request.rebootIf().isPresent(), GivenCommands.caller());
         } catch (IllegalArgumentException wrong) {
             throw new WrongInput(wrong.getMessage());
         }
@@ -122,75 +115,132 @@ public final class WalkOptions {
 
     private record Ended(Journal journal, Conclusion conclusion, List<String> notes) {}
 
-    private Ended walk(ActiveConfig active, ClusterStatus status, WalkRequest request, Journal.Terms terms)
-            throws IOException, InterruptedException {
-        var store = new WalkStore(WalkStore.Values.of(active.paths()));
-        var unfinished = store.read();
-        if (!abort && unfinished.filter(old -> !old.digest().equals(request.digest())).isPresent()) {
-            throw new IOException("'quorate " + unfinished.get().command() + "' has not finished; repeat exactly that"
-                    + " command to continue it, or end it with 'quorate drill --abort'");
+    /** One call of the command. */
+    private final class Call {
+        private final ActiveConfig active;
+        private final ClusterStatus status;
+        private final WalkRequest request;
+        private final Journal.Terms terms;
+        private final WalkStart start;
+        private List<String> notes = List.of();
+
+        Call(ActiveConfig active, ClusterStatus status, WalkRequest request, Journal.Terms terms) {
+            this.active = active;
+            this.status = status;
+            this.request = request;
+            this.terms = terms;
+            start = new WalkStart(active.paths());
         }
-        var planned = abort || unfinished.isPresent() ? new WalkPlanner.Planned(List.of(), List.of())
-                : new WalkPlanner(active, status, request).plan();
-        var journal = unfinished.orElseGet(() -> Journal.of(request.words(), request.digest(), planned.steps(),
-                System.currentTimeMillis()));
-        journal.agree(terms);
-        var scrub = Redaction.of(active.paths(), active.draft().bytes());
-        BiFunction<Result, String, Ended> ending = (result, message) ->
-                new Ended(journal, new Conclusion(result, scrub.apply(message).strip()), planned.notes());
-        if (!abort) {
-            printPlan(journal, planned.notes());
+
+        private Ended end(Journal journal, Result result, String message) {
+            return new Ended(journal, new Conclusion(result, message), notes);
+        }
+
+        private Journal journalOf(List<WalkStep> steps) {
+            var journal = Journal.of(request.words(), request.digest(), steps, System.currentTimeMillis());
+            journal.agree(terms);
+            return journal;
+        }
+
+        Ended run() throws IOException, InterruptedException {
+            Optional<Journal> open;
+            try {
+                open = new WalkStore(WalkStore.Values.of(active.paths())).read();
+            } catch (WalkStore.Unreadable damaged) {
+                if (!abort || dryRun) {
+                    throw damaged;
+                }
+                start.discard();
+                return end(journalOf(List.of()), Result.ABORTED, "It could not be read, and was removed. Nothing was"
+                        + " taken back; see 'quorate status'.");
+            }
+            if (open.isPresent()) {
+                return join(open.get());
+            }
+            var last = start.last().filter(one -> continues || !abort && !noWait && !dryRun
+                    && WalkStart.isRepeatedBy(one, request, System.currentTimeMillis()));
+            if (last.isPresent()) {
+                say("'quorate " + last.get().command() + "' has ended at "
+                        + ClockText.local().numeric(last.get().overMs() / 1000)
+                        + (continues ? "." : ", while nobody watched. To run it once more, repeat the command."));
+                start.see(last.get());
+                return new Ended(last.get(), Conclusion.of(last.get()), notes);
+            }
+            return meansOpenWalk() ? end(journalOf(List.of()), Result.PLANNED, "There is nothing to do.") : begin();
+        }
+
+        private Ended begin() throws IOException, InterruptedException {
+            var planned = new WalkPlanner(active, status, request).plan();
+            notes = planned.notes();
+            var journal = journalOf(planned.steps());
+            printPlan(journal, notes);
             // With --force, the output may go to a log, and the command may hold a password.
             if (!force && !request.command().isEmpty()) {
                 say("The command is: " + request.script());
             }
-            requireShells(journal);
-            var obstacle = unfinished.isPresent() ? Optional.<String>empty()
-                    : new Patience(FIRST_WAIT).await(new Wellness(active.paths(), journal)::obstacle);
+            if (dryRun || !force) {
+                new NodeOrders(active.paths(), journal).requireReachable();
+            }
+            var obstacle = new Patience(FIRST_WAIT).await(new Wellness(active.paths(), journal)::obstacle);
             if (obstacle.isPresent()) {
-                return ending.apply(Result.FAILED, "nothing was changed, because " + obstacle.get()
+                return end(journal, Result.FAILED, "nothing was changed, because " + obstacle.get()
                         + "; 'quorate check' says what to do");
+            } else if (dryRun || journal.steps().isEmpty()) {
+                return end(journal, Result.PLANNED, dryRun ? "Nothing was changed." : "There is nothing to do.");
+            } else if (!isConfirmed()) {
+                return end(journal, Result.REFUSED, UNCONFIRMED);
             }
+            journal = journalOf(planned.steps());
+            if (noWait) {
+                journal.see();
+            }
+            start.order(journal, request);
+            return follow(journal);
         }
-        if (dryRun || journal.steps().isEmpty() && unfinished.isEmpty()) {
-            return ending.apply(Result.PLANNED, dryRun ? "Nothing was changed." : "There is nothing to do.");
-        } else if (!abort && !isConfirmed()) {
-            return ending.apply(Result.REFUSED, "nothing was changed; confirm on a terminal, or add --force");
-        }
-        var ledger = new Ledger(journal, store, System::currentTimeMillis);
-        var watch = new OutageWatch(journal);
-        try (var _ = ServiceFeed.start(active, journal, watch)) {
-            return finish(new Walk(ledger, new StepActions(active.paths(), request.script(), ledger, watch, scrub,
-                    progress()), status.node(), this::say), ending);
-        }
-    }
 
-    private Ended finish(Walk walk, BiFunction<Result, String, Ended> ending) throws InterruptedException {
-        var journal = walk.ledger().journal();
-        String again = "quorate " + journal.command();
-        var hint = new Thread(() -> System.err.println("quorate: interrupted; repeat the command on any member to"
-                + " continue, or clean up with 'quorate drill --abort'"));
-        Runtime.getRuntime().addShutdownHook(hint);
-        try {
-            if (abort) {
-                journal.abort();
-                walk.ledger().save("it was aborted, and has yet to clean up");
+        /** The same request, {@code --continue} and {@code --abort} all mean the open walk. */
+        private Ended join(Journal open) throws IOException, InterruptedException {
+            boolean same = open.digest().equals(request.digest());
+            if (!same && !meansOpenWalk()) {
+                throw WalkStart.occupiedBy(open);
+            } else if (!abort) {
+                printPlan(open, notes);
             }
-            walk.run();
-            new PastWalks(Paths.ofSystem()).keep(journal);
-            WalkStore.Values.of(Paths.ofSystem()).write("", OpenWalk.ADOPTED, "");
-            walk.ledger().store().delete();
-        } catch (Walk.Elsewhere own) {
-            return ending.apply(Result.UNFINISHED, own.getMessage() + "; to continue, run on another member: " + again);
-        } catch (IOException unstored) {
-            return ending.apply(Result.FAILED, Stream.concat(journal.failures().stream(),
-                    Stream.of(unstored.getMessage()))
-                    .collect(Collectors.joining("; ")) + "; to continue, run on any member: " + again);
-        } finally {
-            withdraw(hint);
+            if (dryRun) {
+                return end(open, Result.PLANNED, "Nothing was changed.");
+            } else if (open.terms().isEmpty() && !meansOpenWalk() && !isConfirmed()) {
+                return end(open, Result.REFUSED, UNCONFIRMED);
+            }
+            var journal = open.terms().isPresent() ? open : start.adopt(open, same ? Optional.of(request)
+                    : Optional.empty(), terms, abort);
+            if (abort) {
+                start.abort(journal, status);
+            }
+            if (status.evidence().findings().stream().noneMatch(one -> one.isAdvised(Remedy.WATCH_WALK))) {
+                new WalkProcesses(active.paths()).startDriver();
+            }
+            return follow(journal);
         }
-        var conclusion = Conclusion.of(journal);
-        return ending.apply(conclusion.result(), conclusion.message());
+
+        private Ended follow(Journal journal) throws InterruptedException {
+            if (noWait) {
+                return end(journal, Result.STARTED, "It " + (abort ? "cleans up" : "goes on") + " by itself; follow it"
+                        + " with " + Watcher.HOW_TO_FOLLOW + ".");
+            }
+            var watcher = new Watcher(active, status.node(), journal, !quiet, WalkOptions.this::say);
+            var hint = new Thread(() -> System.err.println("quorate: interrupted, but it goes on; follow it with "
+                    + Watcher.HOW_TO_FOLLOW + ", or end it with 'quorate drill --abort'"));
+            Runtime.getRuntime().addShutdownHook(hint);
+            try {
+                var conclusion = watcher.follow();
+                if (watcher.journal().overMs() > 0) {
+                    start.see(watcher.journal());
+                }
+                return new Ended(watcher.journal(), conclusion, notes);
+            } finally {
+                withdraw(hint);
+            }
+        }
     }
 
     private static void withdraw(Thread hook) {
@@ -210,19 +260,6 @@ public final class WalkOptions {
         notes.forEach(this::say);
     }
 
-    /** A node whose step has begun may be rebooting. */
-    private static void requireShells(Journal journal) throws IOException {
-        var reached = new HashSet<String>();
-        for (int index = 0; index < journal.steps().size() && journal.failures().isEmpty(); index++) {
-            var step = journal.steps().get(index);
-            boolean needed = step.subject().isEmpty() && (step.fences() || step.patches());
-            if (needed && journal.ending(index).isEmpty() && reached.add(step.node())
-                    && journal.beginning(index).isEmpty()) {
-                new NodeScripts(step.node()).requireReachable();
-            }
-        }
-    }
-
     private boolean isConfirmed() {
         return force || Optional.ofNullable(System.console()).filter(Console::isTerminal)
                 .map(terminal -> terminal.readLine("Go ahead? [y/N] "))
@@ -236,7 +273,7 @@ public final class WalkOptions {
         if (json) {
             out.print(new ReportText(report).json(cluster, end, ended.notes()));
         } else if (report.steps().stream().anyMatch(step -> step.endedMs() > 0) && end.result() != Result.PLANNED
-                && end.result() != Result.REFUSED) {
+                && end.result() != Result.REFUSED && end.result() != Result.STARTED) {
             out.println(new ReportText(report).text());
         }
         out.flush();

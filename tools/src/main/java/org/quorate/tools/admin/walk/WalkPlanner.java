@@ -114,6 +114,9 @@ final class WalkPlanner {
     private void planVisits() throws IOException {
         var mode = request.mode();
         var nodes = order(status, mode.patches()).stream().filter(one -> request.visits(one.name())).toList();
+        if (request.onlyIf().isPresent()) {
+            nodes.forEach(node -> steps.add(new WalkStep(Kind.ASK, node.name())));
+        }
         for (var node : nodes) {
             var work = mode.patches() ? patchOf(node.name()) : fencingOf(node.name());
             boolean drains = !work.isEmpty() && mode != WalkMode.CRASH && !node.maintenance();

@@ -39,11 +39,14 @@ final class ModelCluster implements WalkStore.Values {
     boolean stranded;
     /** The number of writes and actions until the driver loses its power. */
     int powerLeft = Integer.MAX_VALUE;
+    /** The same until a colleague aborts. */
+    int abortLeft = Integer.MAX_VALUE;
+    private Ledger driven;
     private long nowMs = 1000;
     private boolean troubled;
 
     /** The end of a driver. */
-    static final class PowerCut extends RuntimeException {
+    static final class PowerCut extends Error {
         private static final long serialVersionUID = 1;
     }
 
@@ -67,17 +70,31 @@ final class ModelCluster implements WalkStore.Values {
         var store = new WalkStore(this);
         var ledger = new Ledger(store.read().orElseThrow(), store, () -> ++nowMs);
         if (aborts) {
-            ledger.journal().abort();
-            ledger.save("aborted");
+            abortLeft = 0;
         }
+        driven = ledger;
         troubled = ledger.journal().cleansUp();
-        new Walk(ledger, new Steps(ledger, self), self, _ -> { }).run();
+        needPower();
+        new Walk(ledger, new Steps(ledger, self), self, new Walk.Progress() {
+            @Override
+            public void begins(int index) {
+                needPower();
+            }
+
+            @Override
+            public void ended(int index) {
+                needPower();
+            }
+        }).run();
         return ledger.journal();
     }
 
+    /** Time passes here. The order to abort is stored, so each later driver finds it too. */
     private void needPower() {
         if (powerLeft-- == 0) {
             throw new PowerCut();
+        } else if (driven != null && --abortLeft < 0) {
+            driven.aborts().abort();
         }
     }
 
@@ -103,20 +120,24 @@ final class ModelCluster implements WalkStore.Values {
         }
 
         @Override
-        public Walk.Taken take(int index) throws IOException, Walk.Elsewhere {
+        public Walk.Taken take(int index) throws IOException, InterruptedException, Walk.Elsewhere {
             var step = ledger.journal().step(index);
             if (step.kind() == Kind.ASK) {
                 return idle.contains(step.node()) ? Walk.Taken.skipped("") : Walk.Taken.PASSED;
             } else if (step.fences() && step.node().equals(self)) {
                 throw new Walk.Elsewhere("own node");
             }
-            assertThat(step.restores() || !troubled).as("after a failure or an abort: " + step.words()).isTrue();
+            assertThat(step.restores() || !troubled).as("after a failure: " + step.words()).isTrue();
+            boolean aborted = ledger.journal().isAborted();
             ledger.begin(index);
+            assertThat(step.restores() || !aborted).as("after an abort: " + step.words()).isTrue();
             needPower();
             actions.add(step.words());
             act(step);
             needPower();
-            if (step.words().equals(failing)) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            } else if (step.words().equals(failing)) {
                 troubled = true;
                 throw new IOException(SERVICE.repeat(40));
             }
@@ -166,7 +187,7 @@ final class ModelCluster implements WalkStore.Values {
         }
 
         @Override
-        public Walk.Taken resumeIfNeeded(int index) throws IOException {
+        public Walk.Taken resumeIfNeeded(int index) throws IOException, InterruptedException {
             try {
                 return stranded ? take(index) : Walk.Taken.skipped("");
             } catch (Walk.Elsewhere impossible) {

@@ -72,6 +72,25 @@ class ReportTest {
     }
 
     @Test
+    void theRecordOfEventsCorrectsAndCompletesTheOutages() {
+        watch.changed(WEB, "a", 0);
+        watch.changed(WEB, "", 9000);
+        watch.changed(WEB, "b", 9500);
+        watch.changed(WEB, "", 30_000);
+        var lost = new Outage(WEB, "a", "b", 1000, 9510);
+        var unwatched = new Outage(WEB, "b", "b", 15_000, 16_000);
+        var recorded = List.of(lost, unwatched, new Outage(WEB, "b", "", 25_000, 0));
+
+        new RecordedOutages(journal).take(recorded);
+        String once = journal.text();
+        new RecordedOutages(journal).take(recorded);
+
+        assertThat(journal.text()).isEqualTo(once);
+        assertThat(Journal.parse("drill", once).outages(40_000))
+                .containsExactly(lost, unwatched, new Outage(WEB, "b", "", 25_000, 40_000));
+    }
+
+    @Test
     void textStaysTextInThePage() throws Exception {
         var cluster = new ModelCluster();
         cluster.failing = "try services on a";

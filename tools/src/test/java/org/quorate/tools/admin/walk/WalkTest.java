@@ -80,7 +80,18 @@ class WalkTest {
     void theOwnFencingIsLeftToAnotherMember() throws Exception {
         cluster.order(WalkMode.FENCE);
         assertThatThrownBy(() -> cluster.drive("a", false)).isInstanceOf(Walk.Elsewhere.class);
-        assertThat(cluster.actions).noneMatch(action -> action.contains(" a"));
+        assertThatThrownBy(() -> cluster.drive("a", false)).isInstanceOf(Walk.Elsewhere.class);
+        assertThat(cluster.actions).isEmpty();
+
+        assertThatThrownBy(() -> cluster.drive("b", false)).isInstanceOf(Walk.Elsewhere.class);
+        assertThat(lastActions(1)).isEqualTo("resume a");
+    }
+
+    @Test
+    void aNodeDrivesItsOwnPatchIfNoOtherTakesIt() throws Exception {
+        cluster.order(WalkMode.PATCH);
+        assertThatThrownBy(() -> cluster.drive("b", false)).isInstanceOf(Walk.Elsewhere.class);
+        assertThat(lastActions(1)).isEqualTo("try services on a");
 
         assertThat(cluster.drive("b", false).failures()).isEmpty();
     }
@@ -106,15 +117,17 @@ class WalkTest {
         cluster.failing = random.nextBoolean() ? plan.get(random.nextInt(plan.size())).words() : "";
         cluster.stranded = random.nextInt(4) == 0;
         cluster.order(mode);
+        cluster.abortLeft = random.nextInt(500);
         var end = Optional.<Journal>empty();
         for (int drivers = 0; end.isEmpty(); drivers++) {
             assertThat(drivers).as("drivers").isLessThan(1000);
             cluster.powerLeft = random.nextInt(40);
             try {
-                end = Optional.of(cluster.drive(ModelCluster.NODES.get(random.nextInt(3)), random.nextInt(12) == 0));
+                end = Optional.of(cluster.drive(ModelCluster.NODES.get(random.nextInt(3)), false));
             } catch (ModelCluster.PowerCut | Walk.Elsewhere _) {
-                assertThat(cluster.drained).isSubsetOf(new WalkStore(cluster).read().orElseThrow().steps().stream()
-                        .map(WalkStep::node).toList());
+                Thread.interrupted();
+                assertThat(new WalkStore(cluster).note().orElseThrow().drained()).as("the owner of a drain is stored")
+                        .endsWith(String.join("", cluster.drained));
             }
         }
         var journal = end.get();
