@@ -170,7 +170,7 @@ public final class FenceNode {
             }
             long began = epoch(cman);
             var hits = new ArrayList<FenceAction.Hit>();
-            var result = action.fence(methods, hits::add);
+            var result = action.fence(paths, methods, hits::add);
             if (!claim.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
                 report(cman, action.node(), began);
             }

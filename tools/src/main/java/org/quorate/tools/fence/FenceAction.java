@@ -83,8 +83,8 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
      * Cuts the node off: by the first of these methods that works. {@code hit} is told that one, unless the node was
      * off already.
      */
-    public Result fence(List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
-        var recorder = EventRecorder.ofCommand(Paths.ofSystem());
+    public Result fence(Paths paths, List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
+        var recorder = EventRecorder.ofCommand(paths);
         if (!methods.isEmpty()) {
             recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", System.getProperty("user.name"), ""));
         }

@@ -211,7 +211,7 @@ record NodeResets(StepContext context) {
             long began = System.currentTimeMillis();
             if (claim.isOver()) {
                 throw new IOException("somebody else has just fenced " + node());
-            } else if (action.fence(List.of(Integer.parseInt(step().subject()) - 1), hits::add)
+            } else if (action.fence(active().paths(), List.of(Integer.parseInt(step().subject()) - 1), hits::add)
                     != FenceAction.Result.SUCCESS) {
                 throw new IOException(reasons.getLast());
             }
