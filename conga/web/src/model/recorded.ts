@@ -164,6 +164,8 @@ function known(event: RecordedEvent): (string | undefined)[] {
       return [signText(values)[values.sign], 'warn'];
     case 'host-probed':
       return [probeText(node, values.answer), 'warn'];
+    case 'check-timed-out':
+      return [t('A check of {0} did not end in time', shortName(values.service)), 'warn'];
     case 'noticed':
       return [traceText(event.seenBy[0], values), values.trace === 'booted' ? 'off' : 'warn'];
     case 'quorum-changed':

@@ -201,6 +201,9 @@ public sealed interface ClusterEvent {
         }
     }
 
+    /** A status check on the recording node has reached its time limit. The service has hung at least for so long. */
+    record CheckTimedOut(String service, long afterMillis) implements Relayed, OfService {}
+
     /**
      * A version of cluster.conf has become active.
      *

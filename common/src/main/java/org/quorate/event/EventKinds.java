@@ -23,6 +23,7 @@ public final class EventKinds {
             Map.entry(ClusterEvent.FenceTried.class, "fence-tried"),
             Map.entry(ClusterEvent.NodeFenced.class, "node-fenced"),
             Map.entry(ClusterEvent.ServiceChanged.class, "service-changed"),
+            Map.entry(ClusterEvent.CheckTimedOut.class, "check-timed-out"),
             Map.entry(ClusterEvent.ConfigChanged.class, "config-changed"),
             Map.entry(ClusterEvent.Ordered.class, "ordered"),
             Map.entry(ClusterEvent.CommandGiven.class, "command-given"),

@@ -38,6 +38,8 @@ public final class EventText {
             case FenceTried tried -> attempt(tried);
             case NodeFenced fenced -> fencing(fenced);
             case ServiceChanged change -> step(change) + after(": ", change.why());
+            case ClusterEvent.CheckTimedOut(var name, long millis) ->
+                    "a check of " + service(name) + " has not ended within " + time(millis);
             case ClusterEvent.ConfigChanged(var version, var node, var by, var how) -> "cluster.conf version " + version
                     + " is active" + after(": ", how) + after(", by ", by) + after(" on ", node);
             case Ordered order -> "order to " + order(order) + after(", by ", order.by())

@@ -84,7 +84,7 @@ public final class Withheld {
         return switch (event) {
             case ClusterEvent.DaemonStarted _, ClusterEvent.NodeJoined _, ClusterEvent.NodeLeft _,
                     ClusterEvent.NodeLost _, ClusterEvent.QuorumChanged _, ClusterEvent.PowerAsked _,
-                    ClusterEvent.NodeFenced _, ClusterEvent.HostProbed _ -> event;
+                    ClusterEvent.NodeFenced _, ClusterEvent.HostProbed _, ClusterEvent.CheckTimedOut _ -> event;
             case ClusterEvent.Noticed one -> new ClusterEvent.Noticed(one.trace(), one.amount(), one.lasting(),
                     one.subjects(), text(one.detail()));
             case ClusterEvent.GaveUp one -> new ClusterEvent.GaveUp(one.daemon(), one.ground(), text(one.why()));

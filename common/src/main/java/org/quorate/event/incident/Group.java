@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.ClusterEvent.NodeLost;
 
@@ -16,6 +17,10 @@ final class Group {
     private long lastMillis;
     /** Its {@link NodeLost} events, from all sides of a split. */
     private final List<HistoryEvent> losses = new ArrayList<>();
+    /** The lost nodes whose loss only their own records show. */
+    private final Set<String> unseen = new HashSet<>();
+    /** The time of its first loss. */
+    private long firstLossMillis = Long.MAX_VALUE;
     private final Set<String> fenced = new HashSet<>();
     /** The lost nodes that are members again. */
     private final Set<String> returned = new HashSet<>();
@@ -42,11 +47,23 @@ final class Group {
         }
         if (one.event() instanceof NodeLost) {
             losses.add(one);
+            firstLossMillis = Math.min(firstLossMillis, one.atMillis());
             findLostNodes();
         } else if (one.event() instanceof NodeFenced done && !done.how().equals(NodeFenced.REJOINED)) {
             fenced.add(done.node());
             findLostNodes();
         }
+    }
+
+    /** A member has failed, and no other has recorded that. */
+    void loseUnseen(String node, long atMillis) {
+        unseen.add(node);
+        firstLossMillis = Math.min(firstLossMillis, atMillis);
+        findLostNodes();
+    }
+
+    boolean hasLostUnseen(String node) {
+        return unseen.contains(node);
     }
 
     /**
@@ -55,9 +72,10 @@ final class Group {
      */
     private void findLostNodes() {
         var outvoted = losses.stream().map(Group::loss).filter(NodeLost::quorate).map(NodeLost::node).toList();
-        subjects = losses.stream().filter(one -> fenced.contains(loss(one).node()) || !one.nodes().stream()
+        var seen = losses.stream().filter(one -> fenced.contains(loss(one).node()) || !one.nodes().stream()
                         .allMatch(seer -> fenced.contains(seer) || !loss(one).quorate() && outvoted.contains(seer)))
-                .map(one -> loss(one).node()).distinct().sorted().toList();
+                .map(one -> loss(one).node());
+        subjects = Stream.concat(seen, unseen.stream()).distinct().sorted().toList();
     }
 
     private static NodeLost loss(HistoryEvent one) {
@@ -75,7 +93,7 @@ final class Group {
 
     /** Whether a further loss at this time probably has the same cause. */
     boolean takesLoss(long atMillis, long withinMillis) {
-        return returned.isEmpty() && atMillis - losses.getFirst().atMillis() <= withinMillis;
+        return returned.isEmpty() && atMillis - firstLossMillis <= withinMillis;
     }
 
     boolean is(Incident.Kind one) {

@@ -14,6 +14,7 @@ import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.ClusterEvent.ServiceChanged.Step;
 import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.EventKinds;
+import org.quorate.event.Trace;
 import org.quorate.event.incident.Incident.Kind;
 
 /**
@@ -40,6 +41,8 @@ final class Grouping {
     private final Map<String, Group> losses = new HashMap<>();
     /** What has stopped or ordered each service that is not at rest yet. */
     private final Map<String, Group> services = new HashMap<>();
+    /** The index of each service's check that has timed out, until the service's next failure. */
+    private final Map<String, Integer> hungChecks = new HashMap<>();
     /** The latest command of each node, with its event. */
     private final Map<String, Command> commands = new HashMap<>();
     private Optional<Group> latestLoss = Optional.empty();
@@ -80,7 +83,12 @@ final class Grouping {
 
     private Group place() {
         return switch (now.event()) {
-            case ClusterEvent.NodeLost lost -> lost(lost);
+            case ClusterEvent.NodeLost lost -> lost(lost.node(), Long.toString(lost.epoch()));
+            case ClusterEvent.Noticed noticed when noticed.trace() == Trace.RECORD_ENDED && isUnseenLoss(seer()) -> {
+                var loss = lost(seer(), "at-" + now.atMillis());
+                loss.loseUnseen(seer(), now.atMillis());
+                yield loss;
+            }
             case ClusterEvent.NodeJoined(var node, _) -> returned(List.of(node))
                     // The node itself may have recorded its quorum a moment earlier.
                     .or(() -> Optional.ofNullable(losses.get(node))
@@ -100,6 +108,10 @@ final class Grouping {
                     ClusterEvent.HostProbed _, ClusterEvent.Noticed _, ClusterEvent.GaveUp _ ->
                     endangered(now).flatMap(this::missing).or(this::ofMissingSeers).orElseGet(this::sign);
             case ServiceChanged change -> service(change);
+            case ClusterEvent.CheckTimedOut check -> {
+                hungChecks.put(check.service(), groups.size());
+                yield sign();
+            }
             case ClusterEvent.ConfigChanged change -> update(change);
             case Ordered order -> endangered(now).flatMap(this::missing).orElseGet(() -> order(order));
             case ClusterEvent.CommandGiven _ -> command();
@@ -107,13 +119,28 @@ final class Grouping {
         };
     }
 
-    private Group lost(ClusterEvent.NodeLost lost) {
+    /** Whether a member's record ends now, and no node records its loss. That happens when all fail together. */
+    private boolean isUnseenLoss(String node) {
+        int at = groups.size();
+        return missing(node).isEmpty()
+                && !(nextChange(events.subList(0, at).reversed(), node).orElse(null) instanceof ClusterEvent.NodeLeft)
+                && !(nextChange(events.subList(at, events.size()), node).orElse(null) instanceof ClusterEvent.NodeLost);
+    }
+
+    private static Optional<ClusterEvent> nextChange(List<HistoryEvent> among, String node) {
+        return among.stream().map(HistoryEvent::event).filter(event ->
+                event instanceof ClusterEvent.NodeJoined joined && joined.node().equals(node)
+                        || event instanceof ClusterEvent.NodeLeft left && left.node().equals(node)
+                        || event instanceof ClusterEvent.NodeLost lost && lost.node().equals(node)).findFirst();
+    }
+
+    private Group lost(String node, String id) {
         var group = ofMissingSeers().or(() -> latestLoss.filter(loss -> loss.takesLoss(now.atMillis(), TOGETHER)))
-                .orElseGet(() -> new Group(Kind.NODE_LOST, "node-lost-" + lost.node() + "-" + lost.epoch(), List.of()));
-        losses.put(lost.node(), group);
+                .orElseGet(() -> new Group(Kind.NODE_LOST, "node-lost-" + node + "-" + id, List.of()));
+        losses.put(node, group);
         latestLoss = Optional.of(group);
         current = latestLoss;
-        claimSigns(lost.node(), group);
+        claimSigns(node, group);
         return group;
     }
 
@@ -180,6 +207,9 @@ final class Grouping {
         } else if (change.step().isFailure()) {
             group = tied.filter(Group::isFault).orElseGet(() -> begin(Kind.SERVICE_FAILED,
                     change.service() + "-" + now.atMillis() / DAY + "-" + change.version(), change.service()));
+            Optional.ofNullable(hungChecks.remove(change.service()))
+                    .filter(at -> now.atMillis() - events.get(at).atMillis() <= TOGETHER)
+                    .ifPresent(at -> groups.set(at, group));
         } else {
             group = ofMissingSeers().or(() -> tied).orElseGet(this::untied);
         }

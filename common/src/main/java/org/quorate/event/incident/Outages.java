@@ -5,9 +5,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.quorate.event.ClusterEvent.CheckTimedOut;
 import org.quorate.event.ClusterEvent.NodeLost;
 import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.event.ClusterEvent.Noticed;
 import org.quorate.event.ClusterEvent.ServiceChanged;
+import org.quorate.event.Trace;
 
 /** Finds the services' outages in a history. Each belongs to the incident in which it has begun. */
 final class Outages {
@@ -15,6 +19,10 @@ final class Outages {
     private final Map<Group, List<Outage>> found = new HashMap<>();
     /** The outages that have no end yet, by service. */
     private final Map<String, Begun> open = new LinkedHashMap<>();
+    /** When each service has last started. */
+    private final Map<String, Long> lastStart = new HashMap<>();
+    /** Where each service has last started. */
+    private final Map<String, String> lastOwner = new TreeMap<>();
     /** When each lost node of an incident was last heard. */
     private final Map<Group, Map<String, Long>> lastHeard = new HashMap<>();
 
@@ -36,6 +44,8 @@ final class Outages {
         for (int at = 0; at < events.size(); at++) {
             if (events.get(at).event() instanceof ServiceChanged change && !change.instance()) {
                 outages.follow(change, events.get(at).atMillis(), groups.get(at));
+            } else if (events.get(at).event() instanceof Noticed noticed && noticed.trace() == Trace.RECORD_ENDED) {
+                outages.recordEnded(events.get(at).nodes().getFirst(), events.get(at).atMillis(), groups.get(at));
             }
         }
         List.copyOf(outages.open.keySet()).forEach(service -> outages.end(service, "", 0));
@@ -44,18 +54,46 @@ final class Outages {
 
     private void follow(ServiceChanged change, long atMillis, Group group) {
         switch (change.step()) {
-            case STOPPING, FAILED, STOP_FAILED ->
+            case STOPPING, STOP_FAILED ->
                     open.putIfAbsent(change.service(), new Begun(group, change.node(), atMillis));
+            case FAILED -> open.putIfAbsent(change.service(), new Begun(group, change.node(),
+                    hungSince(change.service(), group, atMillis)));
             case LOST -> {
                 long heard = lastHeard.computeIfAbsent(group, this::lastHeard).getOrDefault(change.node(), atMillis);
                 open.merge(change.service(), new Begun(group, change.node(), heard),
                         (earlier, _) -> new Begun(group, earlier.from(), Math.min(earlier.atMillis(), heard)));
             }
-            case STARTED -> end(change.service(), change.node(), atMillis);
+            case STARTED -> {
+                lastStart.put(change.service(), atMillis);
+                lastOwner.put(change.service(), change.node());
+                end(change.service(), change.node(), atMillis);
+            }
             case STARTING, STOPPED, DISABLED, START_FAILED, PART_FAILED, FROZEN, THAWED -> {
                 // None of these ends a service that runs.
             }
         }
+    }
+
+    /** If no member has seen a node's loss, none has recorded that of its services. */
+    private void recordEnded(String node, long atMillis, Group group) {
+        lastOwner.forEach((service, owner) -> {
+            if (owner.equals(node) && group.hasLostUnseen(node)) {
+                open.putIfAbsent(service, new Begun(group, node, atMillis));
+            }
+        });
+    }
+
+    /** The beginning of the check whose timeout has caused a failure; the time of the failure if there was none. */
+    private long hungSince(String service, Group group, long failedMillis) {
+        long since = failedMillis;
+        for (var one : members.get(group)) {
+            if (one.event() instanceof CheckTimedOut check && check.service().equals(service)
+                    && one.atMillis() <= failedMillis
+                    && one.atMillis() > lastStart.getOrDefault(service, Long.MIN_VALUE)) {
+                since = Math.min(since, one.atMillis() - check.afterMillis());
+            }
+        }
+        return since;
     }
 
     private Map<String, Long> lastHeard(Group group) {

@@ -77,7 +77,7 @@ final class Facts {
             case ServiceChanged change ->
                     change.step() == ServiceChanged.Step.STOP_FAILED && change.node().equals(node);
             case ClusterEvent.DaemonStarted _, ClusterEvent.QuorumChanged _, ClusterEvent.ConfigChanged _,
-                    ClusterEvent.CommandGiven _, ClusterEvent.WalkChanged _ -> false;
+                    ClusterEvent.CommandGiven _, ClusterEvent.WalkChanged _, ClusterEvent.CheckTimedOut _ -> false;
         };
     }
 

@@ -3,8 +3,6 @@ package org.quorate.event.loss;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.event.ClusterEvent.NodeLeft;
-import org.quorate.event.ClusterEvent.Noticed;
-import org.quorate.event.Trace;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.HistoryEvent;
 import org.quorate.event.incident.Incident;
@@ -13,7 +11,7 @@ import org.quorate.event.incident.Outage;
 /**
  * One loss of a node, explained. Everything that shows a cause gets it here.
  *
- * @param incident the id of its incident; empty if only the node itself has recorded the loss
+ * @param incident the id of its incident
  * @param atMillis when the node was last heard, as far as that is known
  * @param back     whether it has joined again
  * @param evidence the events that the rule has read, less repetitions, the oldest first
@@ -21,9 +19,6 @@ import org.quorate.event.incident.Outage;
  */
 public record NodeLoss(String node, String incident, long atMillis, Basis basis, boolean back,
         List<HistoryEvent> evidence, List<Outage> outages, List<Advice> advice) {
-    /** Older events do not explain the end of a record. */
-    private static final long LEAD_MILLIS = 120_000;
-
     public NodeLoss {
         evidence = List.copyOf(evidence);
         outages = List.copyOf(outages);
@@ -40,10 +35,10 @@ public record NodeLoss(String node, String incident, long atMillis, Basis basis,
 
     /** The latest time that a node has gone, by a loss or in order; empty if the history has neither. */
     public static Optional<NodeLoss> latest(History history, String node) {
-        var seen = history.latestLoss(node).map(incident -> of(incident, node));
+        var loss = history.latestLoss(node).map(incident -> of(incident, node));
         var leave = history.incidents().reversed().stream()
                 .flatMap(incident -> leave(history, incident, node).stream()).findFirst();
-        return later(history, later(history, seen, unseen(history, node)), leave);
+        return later(history, loss, leave);
     }
 
     /** The second counts only after the return from the first. A lost node may still leave its own partition. */
@@ -51,29 +46,6 @@ public record NodeLoss(String node, String incident, long atMillis, Basis basis,
         return second.filter(next -> first.stream().allMatch(lost -> history.events().stream().anyMatch(one ->
                 one.atMillis() > lost.atMillis() && one.atMillis() < next.atMillis()
                         && Facts.isJoinOf(one, lost.node())))).or(() -> first);
-    }
-
-    /** The latest end of the node's own record. If all nodes fail together, no other has recorded a loss. */
-    private static Optional<NodeLoss> unseen(History history, String node) {
-        var own = history.events().stream().filter(one -> Facts.isAbout(one, node)).toList();
-        return own.reversed().stream()
-                .filter(one -> one.event() instanceof Noticed noticed && noticed.trace() == Trace.RECORD_ENDED)
-                .findFirst().map(end -> of(new Incident("", Incident.Kind.NODE_LOST, List.of(node),
-                        around(end, own, node), List.of()), node));
-    }
-
-    /** The events between the node's joins before and after one of them, and the later join. */
-    private static List<HistoryEvent> around(HistoryEvent end, List<HistoryEvent> all, String node) {
-        int from = all.indexOf(end);
-        int to = from;
-        while (from > 0 && !Facts.isJoinOf(all.get(from - 1), node)
-                && end.atMillis() - all.get(from - 1).atMillis() <= LEAD_MILLIS) {
-            from--;
-        }
-        while (to < all.size() - 1 && !Facts.isJoinOf(all.get(to), node)) {
-            to++;
-        }
-        return all.subList(from, to + 1);
     }
 
     private static Optional<NodeLoss> leave(History history, Incident incident, String node) {

@@ -15,6 +15,7 @@ import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
+import org.quorate.event.Trace;
 import org.quorate.testing.Sample;
 import org.quorate.wire.internal.NodeEvents;
 
@@ -38,6 +39,8 @@ class HistoryTest {
             case "lost", "missed" -> new ClusterEvent.NodeLost(subject, at, words[2].equals("lost"));
             case "fenced" -> new ClusterEvent.NodeFenced(subject, "agent", "b", at);
             case "joined" -> new ClusterEvent.NodeJoined(subject, at);
+            case "hung" -> new ClusterEvent.CheckTimedOut(subject, 60_000);
+            case "ended" -> ClusterEvent.Noticed.of(Trace.RECORD_ENDED, "");
             case "left" -> new ClusterEvent.NodeLeft(subject, at);
             case "started" -> new ClusterEvent.DaemonStarted(subject, "1", "");
             case "command" -> new ClusterEvent.CommandGiven(subject, "root");
@@ -69,6 +72,41 @@ class HistoryTest {
                 9001 abc joined a
                 """)).containsExactly("NODE_LOST [a] [103, 104, 105, 106, 9000, 9001] web:a100-c106",
                 "ORDER [web] [5000, 5001, 5002] web:c5001-b5002");
+    }
+
+    @Test
+    void anOutageBeginsWithTheCheckThatHung() {
+        assertThat(incidents("""
+                100 a  hung web
+                500 a  hung web
+                501 ab FAILED web a
+                502 ab STARTED web a
+                900 ab FAILED web a
+                901 ab STARTED web a
+                """)).containsExactly("OTHER [] [100]", "SERVICE_FAILED [web] [500, 501, 502] web:a440-a502",
+                "SERVICE_FAILED [web] [900, 901] web:a900-a901");
+    }
+
+    @Test
+    void theLossOfAllNodesIsOneIncidentWithItsOutages() {
+        assertThat(incidents("""
+                10  ab STARTED web a
+                100 a  ended -
+                101 b  ended -
+                160 a  started cmand
+                161 b  started cmand
+                162 ab joined a
+                162 ab joined b
+                165 ab STARTED web b
+                """)).endsWith("NODE_LOST [a, b] [100, 101, 160, 161, 162, 165] web:a100-b165");
+    }
+
+    @Test
+    void aRecordThatEndsAfterAnOrderlyLeaveIsNoLoss() {
+        assertThat(incidents("""
+                100 b left a
+                500 a ended -
+                """)).noneMatch(incident -> incident.startsWith("NODE_LOST"));
     }
 
     @Test

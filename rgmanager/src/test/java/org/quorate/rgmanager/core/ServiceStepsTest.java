@@ -6,10 +6,12 @@ import static org.quorate.api.rgmanager.ServiceRequest.FREEZE;
 import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
 import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 
 /** The events that managers record about services. Each case begins with the service on n1. */
@@ -55,6 +57,20 @@ class ServiceStepsTest extends OrderCases {
         assertThat(recorded.get(3)).filteredOn(one -> one.step().isFailure()).map(ServiceChanged::why)
                 .satisfiesExactly(why -> assertThat(why).contains("status on script \"helper\""),
                         why -> assertThat(why).contains("start on ip \"10.0.0.2\" returned 6"));
+    }
+
+    @Test
+    void aCheckThatHangsIsRecordedWithItsLimitBeforeTheFailure() {
+        listenTo(PLAIN);
+        var events = new ArrayList<ClusterEvent>();
+        world.recorded = (node, event) -> events.add(event);
+        world.durations.put("status script:helper", Duration.ofHours(1));
+        cluster.pass(150);
+
+        assertThat(events).first().isInstanceOfSatisfying(ClusterEvent.CheckTimedOut.class,
+                check -> assertThat(check.afterMillis()).isEqualTo(60_000));
+        assertThat(events).element(1).isInstanceOfSatisfying(ServiceChanged.class,
+                change -> assertThat(change.step()).isEqualTo(ServiceChanged.Step.FAILED));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,6 +15,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.event.ClusterEvent.CheckTimedOut;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.ClusterEvent.ServiceChanged.Step;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -72,6 +74,12 @@ public final class ServiceSteps {
         if (decision.kind() == DecisionKind.PART_FAILURE) {
             put(service, Step.PART_FAILED, decision.node(), decision.number(), decision.why());
         }
+    }
+
+    /** A status check of a service or its instance has reached its time limit on this node. */
+    public void checkTimedOut(ServiceName unit, Duration limit) {
+        context.put(new ServicesEffect.RecordEvent(
+                new CheckTimedOut(context.configuration().replicated().serviceOf(unit).text(), limit.toMillis())));
     }
 
     /** A new epoch has come, and the records are still those of the last one. */

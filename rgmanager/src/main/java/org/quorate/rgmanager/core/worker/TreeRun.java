@@ -115,6 +115,10 @@ final class TreeRun {
             // The order came while the agent ran.
             return advance(walk.on(new OperationEnded(ended.node(), 0), context.now()));
         }
+        if (isCheck() && ended.cause() == AgentEnded.Cause.TIMED_OUT) {
+            running.filter(agent -> ActionRule.hasDepths(agent.operation()))
+                    .ifPresent(agent -> context.steps().checkTimedOut(service, agent.timeout()));
+        }
         if (ended.exitCode() != 0) {
             running.ifPresent(agent -> failures.add(agent, ended));
             running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
