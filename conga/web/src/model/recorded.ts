@@ -81,6 +81,7 @@ const groundText = (): Record<string, string> => ({
   'daemon-died': t('a daemon has died'),
   'daemon-silent': t('a daemon does not answer'),
   watchdog: t('its watchdog cannot protect it'),
+  'disk-failed': t('it cannot store its state'),
   'stop-failed': t('it cannot stop a service'),
 });
 

@@ -36,8 +36,7 @@ import org.quorate.daemon.Logs;
 import org.quorate.daemon.NodeWait;
 import org.quorate.daemon.StartFailure;
 import org.quorate.daemon.ThisNode;
-import org.quorate.event.ClusterEvent.Noticed;
-import org.quorate.event.Trace;
+import org.quorate.event.ClusterEvent.GaveUp;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
 import org.quorate.system.MemoryLock;
@@ -172,7 +171,7 @@ public final class Cmand {
     }
 
     private static void diskFailed(Context context, String why) {
-        new EventRecorder(context.paths()).recordNow(new Noticed(Trace.SYSTEM_DISK_FAILED, 0, true, List.of(), why));
+        new EventRecorder(context.paths()).recordNow(new GaveUp(context.name(), GaveUp.Ground.DISK_FAILED, why));
         context.halt(ExitStatus.FAILED, why);
     }
 

@@ -44,6 +44,8 @@ public sealed interface ClusterEvent {
             DAEMON_SILENT,
             /** Its watchdog cannot protect it. */
             WATCHDOG,
+            /** It cannot store its state. */
+            DISK_FAILED,
             /** It cannot stop a service. */
             STOP_FAILED
         }

@@ -104,6 +104,9 @@ final class Grouping {
             case ClusterEvent.NodeFenced fenced -> missing(fenced.node())
                     .or(() -> Optional.ofNullable(losses.get(fenced.node())).filter(loss -> isWithin(loss, TOGETHER)))
                     .orElseGet(this::untied);
+            // A method is stopped when its victim rejoins, and may have rebooted that node all the same.
+            case ClusterEvent.FenceTried tried when !tried.ordered() && losses.containsKey(tried.node())
+                    && isWithin(losses.get(tried.node()), TOGETHER) -> losses.get(tried.node());
             case ClusterEvent.NodeSuspected _, ClusterEvent.PowerAsked _, ClusterEvent.FenceTried _,
                     ClusterEvent.HostProbed _, ClusterEvent.Noticed _, ClusterEvent.GaveUp _ ->
                     endangered(now).flatMap(this::missing).or(this::ofMissingSeers).orElseGet(this::sign);

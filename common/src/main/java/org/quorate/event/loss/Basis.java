@@ -19,7 +19,7 @@ public enum Basis {
     FENCED_FOR_STOP(STOP_FAILED, "It asked to be fenced, so that the service could run elsewhere."),
     RESET_FOR_STOP(STOP_FAILED, "It reset itself, so that the service could run elsewhere."),
     OWN_PAUSE(PAUSED, "Its own record has a gap for the time in which it was silent."),
-    ONLY_KERNEL_RAN(PAUSED, "Its kernel still accepted connections, but its programs did not run."),
+    ONLY_KERNEL_RAN(PAUSED, "Its kernel still accepted connections, but its programs did not run.", CUT_OFF),
     ENDED_WHILE_ON(PAUSED, "Its record breaks off when it fell silent, although it stayed on. A kernel that hangs or"
             + " panics without leaving a record looks the same, and so does a dip of the power.", KERNEL_FAILED,
             POWER_LOST),
@@ -39,6 +39,10 @@ public enum Basis {
             PAUSED),
     BOOTED_BY_ITSELF(UNKNOWN, "It booted again before anything had fenced it, and has no record of a reason.",
             POWER_LOST, KERNEL_FAILED),
+    ENDED_THEN_OFF(UNKNOWN, "Its cmand ended while its kernel still ran, and then it was found off, as after a forced"
+            + " shutdown.", ORDERED, DAEMON_FAILED, POWER_LOST),
+    DISK_OR_DAEMON(UNKNOWN, "Its daemons stopped working while its own disk took no writes. That may be unrelated.",
+            STORAGE_LOST, DAEMON_FAILED, PAUSED),
     RESET_ITSELF(UNKNOWN, "It reset itself, for a reason that does not show what had failed."),
     ENDED(UNKNOWN, "Its record breaks off when it fell silent, and no device can say whether it stayed on.",
             POWER_LOST, PAUSED, KERNEL_FAILED),

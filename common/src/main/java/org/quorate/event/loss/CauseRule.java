@@ -64,11 +64,11 @@ final class CauseRule {
         if (gaveUp(Ground.DAEMON_DIED)) {
             return Basis.DAEMON_ENDED;
         }
-        if (lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED)) {
+        if (gaveUp(Ground.DISK_FAILED)) {
             return Basis.SYSTEM_DISK;
         }
         if (gaveUp(Ground.DAEMON_SILENT) || lastsAtSuspicion(Trace.DAEMON_SILENT)) {
-            return Basis.DAEMON_HUNG;
+            return unlessDiskFailed(Basis.DAEMON_HUNG);
         }
         if (missedSurvivors()) {
             return Basis.HEARD_NOBODY;
@@ -79,10 +79,18 @@ final class CauseRule {
         }
         if (facts.firstSign().orElseThrow() != Sign.PROCESS_GONE || gaveUp(Ground.REMOVED) || gaveUp(Ground.KILLED)
                 || gaveUp(Ground.REFUSED) || gaveUp(Ground.WATCHDOG)) {
-            return Basis.REMOVED;
+            return unlessDiskFailed(Basis.REMOVED);
         }
-        // The kernel of a new boot knows no cmand either, and one that is shut down hard still closes its ports.
-        return bootedBefore(facts.suspectedAt()) || wasFoundOff() ? afterSilence() : Basis.DAEMON_ENDED;
+        // The kernel of a new boot knows no cmand either.
+        if (bootedBefore(facts.suspectedAt())) {
+            return afterSilence();
+        }
+        return wasFoundOff() ? Basis.ENDED_THEN_OFF : unlessDiskFailed(Basis.DAEMON_ENDED);
+    }
+
+    /** A failing system disk can stop any program, but a node may also live with one for long. */
+    private Basis unlessDiskFailed(Basis otherwise) {
+        return lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED) ? Basis.DISK_OR_DAEMON : otherwise;
     }
 
     /** The heartbeats stopped without a warning. The node's own account comes before what others could see. */
@@ -101,6 +109,9 @@ final class CauseRule {
         if (wentBy(Trace.RESET_FOR_DISK)) {
             return Optional.of(Basis.QUORUM_DISK);
         }
+        if (gaveUp(Ground.DISK_FAILED)) {
+            return Optional.of(Basis.SYSTEM_DISK);
+        }
         if (gaveUp(Ground.DAEMON_DIED) || gaveUp(Ground.DAEMON_SILENT)) {
             return Optional.of(gaveUp(Ground.DAEMON_DIED) ? Basis.DAEMON_ENDED : Basis.DAEMON_HUNG);
         }
@@ -111,7 +122,7 @@ final class CauseRule {
     private Optional<Basis> ranOn() {
         // A short such trace may also be the first moment of a freeze, unless ccsd has answered later.
         if (covers(Trace.NO_HEARTBEATS) || facts.has(Answer.CCSD) && lastsAtSuspicion(Trace.NO_HEARTBEATS)) {
-            return Optional.of(lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED) ? Basis.SYSTEM_DISK : Basis.DAEMON_HUNG);
+            return Optional.of(unlessDiskFailed(Basis.DAEMON_HUNG));
         }
         boolean deaf = missedSurvivors();
         if (!deaf && !outlivedSilence()) {
@@ -143,7 +154,7 @@ final class CauseRule {
             return Optional.of(bootedBefore(facts.lostAt()) ? Basis.BOOTED_BY_ITSELF : Basis.ONLY_CMAND_SILENT);
         }
         if (facts.has(Answer.KERNEL_ONLY) && !bootedBefore(facts.lostAt())) {
-            return Optional.of(lastsAtSuspicion(Trace.SYSTEM_DISK_FAILED) ? Basis.SYSTEM_DISK : Basis.ONLY_KERNEL_RAN);
+            return Optional.of(unlessDiskFailed(Basis.ONLY_KERNEL_RAN));
         }
         if (wasFoundOff()) {
             // A suspended machine would have resumed, and not booted.

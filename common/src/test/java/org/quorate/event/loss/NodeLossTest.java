@@ -60,6 +60,13 @@ class NodeLossTest {
     }
 
     @Test
+    void aMethodThatTheReturnHasStoppedIsEvidence() {
+        var loss = NodeLoss.latest(history("crash, 15 joined, 15.5 fence board on failed"), "victim").orElseThrow();
+
+        assertThat(loss.evidence().getLast().event()).isInstanceOf(ClusterEvent.FenceTried.class);
+    }
+
+    @Test
     void theSurvivorOfASplitHasNoLoss() {
         var history = history("timeout, 10 own-sign silent 10, 10.1 own-lost, fenced, 11 settled");
 
