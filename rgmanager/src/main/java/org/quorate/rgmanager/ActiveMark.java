@@ -1,12 +1,15 @@
 package org.quorate.rgmanager;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
@@ -18,6 +21,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Its text, in format 1, tells the next manager whether the locks name all that may run: the clean-up of this boot
  * has finished, and the same dlmd has kept the locks since. Up to release 0.5.0 the file was empty.
+ *
+ * <p>A manager that ends with services left says why in a second file, which the commands that stop a node show.
  */
 final class ActiveMark {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveMark.class);
@@ -25,11 +30,13 @@ final class ActiveMark {
     private static final String CLEANING = "1 cleaning\n";
 
     private final Path file;
+    private final Path reasons;
     private final String cleaned;
 
     /** The mark of a manager that has just connected to dlmd. */
     ActiveMark(Paths paths) throws IOException {
         file = paths.runFolder().resolve("rgmanager.active");
+        reasons = file.resolveSibling("rgmanager.left");
         // Each dlmd makes its socket anew.
         var socket = Files.readAttributes(paths.socket("dlmd"), BasicFileAttributes.class);
         cleaned = "1 cleaned under dlmd " + socket.fileKey() + " " + socket.lastModifiedTime() + "\n";
@@ -43,6 +50,7 @@ final class ActiveMark {
      */
     boolean set(RunningFile.Content left) throws IOException {
         boolean known = left.document().length > 0 && isCleaned(left);
+        Files.deleteIfExists(reasons);
         write(known ? cleaned : CLEANING);
         return !known;
     }
@@ -69,6 +77,15 @@ final class ActiveMark {
 
     private void write(String text) throws IOException {
         AtomicFile.write(file, text.getBytes(ISO_8859_1), MODE);
+    }
+
+    /** The mark stays, for these reasons. They may quote an agent, so only root can read them. */
+    void explain(List<String> lines) {
+        try {
+            AtomicFile.write(reasons, lines.stream().map(line -> line + "\n").collect(joining()).getBytes(UTF_8), 0600);
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write: {}", reasons, failed.getMessage());
+        }
     }
 
     void remove() {

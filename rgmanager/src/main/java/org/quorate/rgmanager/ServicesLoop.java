@@ -244,13 +244,16 @@ final class ServicesLoop implements Closeable {
                 recorder.recordLast(new GaveUp("rgmanager", GaveUp.Ground.STOP_FAILED, Wording.QUORATE.text(why)));
                 links.node().reboot(Wording.RHCS.text(why));
             }
-            case ServicesEffect.End(boolean inOrder, boolean allStopped, var why) -> {
+            case ServicesEffect.End(boolean inOrder, boolean allStopped, var why, var left) -> {
                 outbox.flush();
                 if (allStopped) {
                     links.active().remove();
                     // Hands-off services are still written down, and must not keep fenced from leaving.
                     links.cman().running(0);
                     links.fenced().running(0);
+                } else {
+                    left.forEach(line -> LOG.warn("keeping a lock: {}", Wording.RHCS.text(line)));
+                    links.active().explain(left.stream().map(Wording.QUORATE::text).toList());
                 }
                 recorder.flush();
                 ended.countDown();

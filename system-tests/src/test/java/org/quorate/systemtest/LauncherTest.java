@@ -120,6 +120,24 @@ class LauncherTest {
         assertThat(ended.out()).isEqualTo("/\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"quorate stop", "quorate service move web", "quorate config apply new.conf", "clustat -i 1"})
+    void aCommandLeavesAFolderThatAServiceMayUnmount(String words) throws Exception {
+        java("25.0.1", "env pwd; printf '%s\\n' \"$@\"");
+        Path data = Files.createDirectory(folder.resolve("shop * data"));
+
+        Ended ended = run(List.of("sh", "-c", "cd \"$0\"; exec " + words, data.toString()));
+
+        assertThat(ended.out().lines()).startsWith("/").contains("-Duser.dir=" + data);
+    }
+
+    @Test
+    void aStopOutlivesItsTerminal() throws Exception {
+        java("25.0.1", "kill -HUP $$; echo alive");
+
+        assertThat(run("quorate", "stop").out()).isEqualTo("alive\n");
+    }
+
     @Test
     void anOldJdkIsPassedBy() throws Exception {
         java("17.0.9", "echo old");

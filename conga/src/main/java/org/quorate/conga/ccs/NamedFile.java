@@ -22,7 +22,7 @@ final class NamedFile {
             return;
         }
         byte[] bytes = config.bytes();
-        try (var open = new RandomAccessFile(file.toFile(), "rw")) {
+        try (var open = new RandomAccessFile(file.toAbsolutePath().toFile(), "rw")) {
             // Growing it by spaces first finds a full disk while the old content is still valid.
             open.seek(open.length());
             open.writeBytes(" ".repeat((int) Math.max(0, bytes.length - open.length())));

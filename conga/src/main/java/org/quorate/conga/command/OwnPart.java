@@ -25,7 +25,7 @@ public record OwnPart(CommandOrder order, int phase, List<String> nodes) {
 
     /** The number of phases of a command, or 0 if nodes do not run it together. */
     public static int phasesOf(Verb verb) {
-        return verb == Verb.START ? 1 : verb == Verb.STOP ? 2 : 0;
+        return verb == Verb.START || verb == Verb.STOP ? 2 : 0;
     }
 
     /** The program and its arguments. The whole change has passed its prediction already, so the part is forced. */

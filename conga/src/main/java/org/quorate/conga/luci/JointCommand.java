@@ -53,7 +53,7 @@ record JointCommand(Cluster cluster, String word, List<String> nodes, String by)
             }
             if (phase < phases && !older.isEmpty()) {
                 // The newer nodes end all rgmanagers at one moment. An older one that went first would move its
-                // services to them.
+                // services to them. In a start, it takes all steps at once, and would fence those that are late.
                 finish(tasks);
             }
             for (var one : older.entrySet()) {

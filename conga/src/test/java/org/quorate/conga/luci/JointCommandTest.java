@@ -43,7 +43,8 @@ class JointCommandTest {
     @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
         # command   | force | fails at | status | calls                                             | because
-        start n1    | false | nothing  | 200    | start n1 predicted; start n1 1                    | a start
+        start n1    | false | nothing  | 200    | start n1 predicted; start n1 1; start n1 2        | a start
+        start n1    | true  | part=1   | 409    | start n1 1                                        | cmand refuses
         stop --all  | false | nothing  | 200    | stop --all predicted; stop n1 1; stop n1 2        | a stop
         stop --all  | false | dry-run  | 409    | stop --all predicted                              | it needs force
         stop --all  | true  | dry-run  | 200    | stop n1 1; stop n1 2                              | it is forced
@@ -79,7 +80,7 @@ class JointCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"start, 1, join n2", "stop, 1, daemon-stop rgmanager", "stop, 2, leave n2"})
+    @CsvSource({"start, 1, join n2", "start, 2, join n2", "stop, 1, daemon-stop rgmanager", "stop, 2, leave n2"})
     void aNodeNamesItselfFirstAndAnOlderRicciGetsAnAction(String word, int phase, String action) {
         var part = part(word + " n2", phase, "n1 n2 n3");
 
@@ -88,7 +89,7 @@ class JointCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"start n1, 2, n1", "stop n1, 0, n1", "pause n1, 1, n1", "stop --all, 1, n1", "stop n1, 1, n2",
+    @CsvSource({"start n1, 3, n1", "stop n1, 0, n1", "pause n1, 1, n1", "stop --all, 1, n1", "stop n1, 1, n2",
         "stop n1, 1, n1 --all"})
     void ricciRefusesAnythingButAPhaseOfItsOwnStartOrStop(String words, int phase, String nodes) {
         assertThatThrownBy(() -> part(words, phase, nodes)).isInstanceOf(ApiException.class);

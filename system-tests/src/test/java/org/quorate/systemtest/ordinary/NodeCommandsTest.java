@@ -34,13 +34,16 @@ class NodeCommandsTest extends OneCluster {
 
                 sed -i 's/ node3$/ node3 new3/' /etc/hosts
                 printf '#!/bin/sh\\ncase $1 in start) : > /run/db;; stop) rm -f /run/db;; *) [ -e /run/db ];; esac' \
-                    > /etc/db; chmod +x /etc/db"""));
+                    > /etc/db; chmod +x /etc/db
+                sed -i '1a [ $1 != stop ] || [ ! -e /run/stuck ] || { echo "ERROR: db is busy"; exit 1; }' /etc/db
+                sed -i '1a [ $1 != stop ] || [ ! -d /run/data ] || for p in /proc/[0-9]*; do \
+                    [ "$(readlink $p/cwd)" != /run/data ] || kill ${p#/proc/}; done' /etc/db"""));
         update(Layout.THREE.configuration().replace("<service name=\"shop\"", """
                 <failoverdomains>
                   <failoverdomain name='one'><failoverdomainnode name='node1'/></failoverdomain>
                   <failoverdomain name='three'><failoverdomainnode name='node3'/></failoverdomain>
                 </failoverdomains>
-                <service name='db' domain='three'><script name='db' file='/etc/db'/></service>
+                <service name='db' domain='three' stop_failure='wait'><script name='db' file='/etc/db'/></service>
                 <service name='shop' domain='one'"""), "");
         exits(0, "clusvcadm --wait && clusvcadm -r shop -m node1");
     }
@@ -81,6 +84,37 @@ class NodeCommandsTest extends OneCluster {
 
     @Test
     @Order(2)
+    void aFailedStopEndsTheCommandBeforeTheOtherDaemonsStop() {
+        sh(node(3), ": > /run/stuck");
+
+        for (String command : List.of("node remove node3 --force", "stop --all --force", "stop node3 --force")) {
+            assertThat(exits(1, "quorate " + command))
+                    .contains("service:db could not be stopped on node3", "db is busy")
+                    .doesNotContain("Stopping the other daemons", "Removing the key");
+            if (command.startsWith("node")) {
+                exits(0, "quorate start node3");
+            }
+        }
+        assertThat(node(3).run(Cluster.PATIENCE, "/etc/init.d/cman", "stop").status()).isEqualTo(1);
+        cluster.nodes().forEach(node -> sh(node, "cman_tool status && test -e /etc/cluster/authkey"));
+        assertThat(runningDb()).containsExactly(node(3));
+
+        sh(node(3), "rm /run/stuck");
+        exits(0, "quorate start --all --no-wait && quorate service stop db && quorate service start db node3");
+        exits(0, "clusvcadm --wait && clusvcadm -r shop -m node1 && clusvcadm --wait");
+    }
+
+    /** db's stop kills the processes in /run/data, as an agent does that unmounts it. */
+    @Test
+    @Order(3)
+    void aCommandSurvivesTheStopOfTheServiceInWhoseFolderItWasTyped() {
+        sh(node(3), "mkdir /run/data; cd /run/data; exec quorate service restart db");
+        sh(node(3), "cd /run/data; cp /etc/cluster/cluster.conf mine.conf; exec quorate config apply -n mine.conf");
+        sh(node(3), "cd /run/data; exec clusvcadm -R db");
+    }
+
+    @Test
+    @Order(4)
     void ordersOutlastANewNameAndAStopOfAllNodes() {
         exits(0, "quorate service stop db && clusvcadm --ban db -m node3");
         assertThat(exits(0, "quorate service set db name=db2")).contains("an order keeps it stopped");
@@ -95,7 +129,7 @@ class NodeCommandsTest extends OneCluster {
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     void aStartNamesTheFailbackAndWaitsForIt() {
         assertThat(exits(0, "quorate stop")).containsPattern("service:shop on node1 .*moves to node[23]");
 
@@ -105,7 +139,7 @@ class NodeCommandsTest extends OneCluster {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void aRenamedNodeStaysBanned() {
         exits(0, "clusvcadm -e db2 -m node2");
 
@@ -116,7 +150,7 @@ class NodeCommandsTest extends OneCluster {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void theWordThatAPausedNodeIsOffReleasesItsServices() {
         exits(0, "quorate pause node2");
         assertThat(exits(0, "quorate stop node2 --no-wait")).contains("service:db2 stays on node2");

@@ -2,8 +2,10 @@ package org.quorate.rgmanager.core.lifecycle;
 
 import static org.quorate.api.rgmanager.ServiceRequest.INIT;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
+import static org.quorate.api.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -12,6 +14,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wording.Phrase;
 
 /** How far this manager takes part in the cluster: whether it may join the others, and how it leaves them and ends. */
 public final class ManagerLifecycle {
@@ -106,7 +109,7 @@ public final class ManagerLifecycle {
     /** Ends a leaving manager once no service runs here. */
     public void endIfLeft() {
         if (phase == Phase.LEAVING && context.agreed() && workers.isIdle()) {
-            end("nothing runs here any more");
+            end("no service is left to stop");
         }
     }
 
@@ -122,6 +125,16 @@ public final class ManagerLifecycle {
         phase = Phase.ENDED;
         // Messages still arrive until the process exits, and must not make it take locks again.
         context.agreed(false);
-        context.put(new ServicesEffect.End(!lost, allStopped, endWhy.orElse(why)));
+        context.put(new ServicesEffect.End(!lost, allStopped, endWhy.orElse(why),
+                workers.held().stream().map(this::whyLeft).toList()));
+    }
+
+    private String whyLeft(ServiceName service) {
+        var record = context.record(service);
+        var decisions = context.history().of(service);
+        if (record.is(FAILED)) {
+            return service + " has failed" + (decisions.isEmpty() ? "" : ": " + decisions.getLast().why());
+        }
+        return service + (record.frozen() ? " is " + Phrase.FROZEN.mark() + ", and keeps running" : " may still run");
     }
 }

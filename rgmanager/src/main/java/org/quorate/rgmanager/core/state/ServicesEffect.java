@@ -365,8 +365,9 @@ public sealed interface ServicesEffect {
      *
      * @param inOrder    false if the cluster went away under it
      * @param allStopped whether nothing can run here that needs a lock; the node may then rejoin without a reboot
+     * @param left       for each service that may still run here, a line that says why
      */
-    record End(boolean inOrder, boolean allStopped, String why) implements ServicesEffect {
+    record End(boolean inOrder, boolean allStopped, String why, List<String> left) implements ServicesEffect {
         /** How long the last unlocks may take. They wait for an epoch, and that up to 60 s for a member's disk. */
         public static final Duration LONGEST_UNLOCK = Duration.ofSeconds(75);
 

@@ -87,6 +87,11 @@ public final class Workers {
         return stopping.hasAny();
     }
 
+    /** The services that may run here. */
+    public List<ServiceName> held() {
+        return services().stream().filter(service -> of(service).mayRunHere()).toList();
+    }
+
     /** Whether anything may run here. */
     public boolean holdsAny() {
         return workers.values().stream().anyMatch(Worker::mayRunHere);

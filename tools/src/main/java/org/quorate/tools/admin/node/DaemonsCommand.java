@@ -100,14 +100,22 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             });
         }
 
-        /** The only phase. Its steps wait for the other nodes by themselves. */
+        /**
+         * The first phase makes this node a member, and the second starts the other daemons. It does not wait for the
+         * other nodes' rgmanagers: each node reports its own, and one that fails must not keep the others busy.
+         */
         @Override
         void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
                 throws IOException {
             var steps = new NodeSteps(Duration.ofSeconds(NodeSteps.USUAL_SECONDS), progress);
-            if (NodeStates.of(here, steps).managing().isEmpty()) {
-                steps.beginChanging();
-                new NodeDaemons(steps).start(here, nodes, false);
+            if (!NodeStates.of(here, steps).managing().isEmpty()) {
+                return;
+            }
+            steps.beginChanging();
+            if (phase == 1) {
+                new NodeDaemons(steps).join(here);
+            } else {
+                new NodeDaemons(steps).startOthers(here, nodes, nodes.subList(0, 1), false);
             }
         }
     }
@@ -226,9 +234,12 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
     }
 
     /** The console shows only the message of a failure, so the message includes what the steps have printed. */
-    private PlannedChange ownPart(Paths paths, int phase) throws WrongInput {
+    private PlannedChange ownPart(Paths paths, int phase) throws IOException {
         if (named.isEmpty()) {
             throw new WrongInput("'--own-part' needs the nodes, beginning with this one");
+        }
+        if (!Files.isWritable(paths.clusterConf().getParent())) {
+            throw new IOException("nothing was changed; run it as root");
         }
         var here = List.of(new NodeShell(named.getFirst()).isThisMachine() ? named.getFirst() : "localhost");
         return new PlannedChange(Effect.NONE, true, false, _ -> {

@@ -42,15 +42,25 @@ public record NodeDaemons(NodeSteps steps) {
             """;
     private static final String STOP_SERVICES =
             "if [ -d /run/systemd/system ]; then systemctl stop rgmanager; else /etc/init.d/rgmanager stop; fi";
-    /** systemctl succeeds even if a daemon has refused to stop. */
+    /** rgmanager also ends in order if a service has failed to stop. Release 0.5.0 lacks the file. */
+    private static final String SERVICES_LEFT = """
+            [ -r /usr/lib/quorate/quorate-functions ] || exit 0
+            . /usr/lib/quorate/quorate-functions
+            services_left || :
+            """;
+    /** systemctl succeeds even if a daemon has refused to stop, and the scripts even if cmand has aborted. */
     private static final String STOP = """
             set -e
+            member=yes
+            cman_tool status >/dev/null 2>&1 || member=no
             if [ -d /run/systemd/system ]; then
                 systemctl stop fenced dlmd cmand ccsd
             else
                 for script in fenced cman ccsd; do /etc/init.d/$script stop; done
             fi
             ! cman_tool status >/dev/null 2>&1 || { echo "cmand still runs; see /var/log/cluster" >&2; exit 1; }
+            [ $member = no ] || [ ! -e /run/cluster/cmand.state ] ||
+                { echo "cmand has aborted, because locks were still held here; see /var/log/cluster" >&2; exit 1; }
             """;
     /** Without cluster.conf and the key, the units and init scripts start nothing. */
     private static final String FORGET = """
@@ -65,11 +75,22 @@ public record NodeDaemons(NodeSteps steps) {
      * @param awaited the nodes that must then be members, with their rgmanagers
      */
     public void start(List<String> nodes, List<String> awaited, boolean atBoot) throws IOException {
+        join(nodes);
+        startOthers(nodes, awaited, awaited, atBoot);
+    }
+
+    /** The first step of a start. It waits for no other node. */
+    public void join(List<String> nodes) throws IOException {
         steps.change("Starting ccsd and cmand", nodes, JOIN, "");
-        steps.change("Waiting for all members", nodes, await(awaited, "state"), "");
+    }
+
+    /** The remaining steps, which wait first for these members, and at the end for the rgmanagers of these nodes. */
+    public void startOthers(List<String> nodes, List<String> members, List<String> managers, boolean atBoot)
+            throws IOException {
+        steps.change("Waiting for all members", nodes, await(members, "state"), "");
         steps.change("Starting the other daemons" + (atBoot ? " and enabling the cluster at boot" : ""), nodes,
                 atBoot ? START + ENABLE : START, "");
-        steps.change("Waiting for all rgmanagers", nodes, await(awaited, "rgmanager"), "");
+        steps.change("Waiting for all rgmanagers", nodes, await(managers, "rgmanager"), "");
     }
 
     private String await(List<String> nodes, String attribute) {
@@ -84,9 +105,17 @@ public record NodeDaemons(NodeSteps steps) {
         stopOthers(nodes);
     }
 
-    /** Stops rgmanager, and with it the services. */
+    /** Stops rgmanager, and with it the services. Fails if one may still run. */
     public void stopManagers(List<String> nodes) throws IOException {
         steps.change("Stopping rgmanager", nodes, STOP_SERVICES, "");
+        var results = steps.runOn(nodes, SERVICES_LEFT, "");
+        steps.require(NodeSteps.failures(results, _ -> ""));
+        var left = results.stream().flatMap(one -> one.getValue().out().lines().map(line -> one.getKey() + ": " + line))
+                .toList();
+        if (!left.isEmpty()) {
+            throw new IOException("services may still run, so only rgmanager has stopped; 'quorate start "
+                    + String.join(" ", nodes) + "' starts it again. " + String.join(". ", left));
+        }
     }
 
     /** Stops the daemons that remain once rgmanager has stopped. */
