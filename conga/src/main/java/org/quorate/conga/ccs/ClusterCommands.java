@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.conga.client.JointPhases;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.http.ApiException;
@@ -74,8 +75,9 @@ record ClusterCommands(Hosts hosts, PrintStream out) {
                 out.println(failed.getMessage());
             }
         }
-        if (!start) {
-            stopServices(List.copyOf(nodes.values()));
+        if (!start && nodes.size() > 1) {
+            // The services stop everywhere first. Otherwise a node with a slow one would lose quorum, and reboot.
+            new JointPhases(nodes, "stop", USER).take(1);
         }
         var tasks = new LinkedHashMap<String, Task>();
         for (String name : nodes.keySet()) {
@@ -99,20 +101,6 @@ record ClusterCommands(Hosts hosts, PrintStream out) {
             }
         }
         return well;
-    }
-
-    /**
-     * Stops rgmanager on all these nodes, as the first step of stopping a cluster. If nodes left before that, one with
-     * a slow service would lose quorum and reboot.
-     */
-    private static void stopServices(List<RicciClient> nodes) throws IOException {
-        var tasks = new LinkedHashMap<RicciClient, Task>();
-        for (var node : nodes) {
-            tasks.put(node, node.start(new Operation("daemon-stop", "rgmanager", ""), USER));
-        }
-        for (var node : nodes) {
-            node.finish(tasks.get(node)).requireSuccess();
-        }
     }
 
     private List<RicciClient> connect(List<String> names) throws IOException {

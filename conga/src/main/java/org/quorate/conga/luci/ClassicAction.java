@@ -14,14 +14,6 @@ record ClassicAction(QuorateCall call, NodeStatus status) {
     /** The code of the refusal when no node can run a command. */
     static final String NO_COMMAND = "no-command";
 
-    /** The action that stands in for a node's part in a start or stop while ricci is older than release 0.6.0. */
-    static Operation inPlaceOf(OwnPart part) {
-        var call = part.order().call();
-        return call.verb() == Verb.START ? new Operation("join", call.node(), "")
-                : part.phase() == 1 ? new Operation("daemon-stop", "rgmanager", "")
-                : new Operation("leave", call.node(), "");
-    }
-
     CommandReport preview() {
         String risk = OwnPart.phasesOf(call.verb()) > 0 && call.nodes().size() != 1
                 ? "ricci is too old to predict this, so it runs without a prediction" : risk();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.conga.client.JointPhases;
 import org.quorate.conga.command.CommandOrder;
 import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.command.QuorateCall;
@@ -85,7 +86,7 @@ class JointCommandTest {
         var part = part(word + " n2", phase, "n1 n2 n3");
 
         assertThat(part.arguments()).startsWith("quorate", word, "n2", "n1", "n3", "--own-part=" + phase);
-        assertThat(ClassicAction.inPlaceOf(part).line()).isEqualTo(action);
+        assertThat(JointPhases.inPlaceOf(part).line()).isEqualTo(action);
     }
 
     @ParameterizedTest

@@ -55,6 +55,9 @@ class CcsHostsTest {
             assertThat(machines.sh(two, "cat /etc/cluster/cluster.conf")).contains("config_version=\"40\"");
             assertThat(machines.sh(one, "ccs --checkconf --status --stopall"))
                     .contains("All nodes in sync.", "quorate=\"true\"", "running=\"true\"", "Stopped amcluster2");
+            // The first phase of the console's start ends although the other node stays away.
+            machines.sh(one, "timeout 60 quorate start amcluster1 amcluster2 --own-part=1 --force"
+                    + " && cman_tool status && ! /etc/init.d/fenced status && /etc/init.d/cman stop");
 
             machines.sh(two, "/etc/init.d/ricci stop && ! ls /run/cluster/ricci*"
                     + " && rm /etc/default/cman && /etc/init.d/cman start");
