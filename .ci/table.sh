@@ -79,16 +79,34 @@ needs_root() {
 
 # print_parts_of_class CLASS: a name or a path, with or without ".java".
 print_parts_of_class() {
-    local class name found=no
+    local class classes name found=no
     [ $# -eq 1 ] || refuse "--which needs one test class, such as AmhaTest"
     class=${1%.java}
     class=${class##*[./]}
-    find ./*/src/test/java -name '*Test.java' -printf '%f\n' | grep -xF -e "$class.java" > /dev/null ||
-        refuse "there is no test class '$class'; --which needs a name such as AmhaTest"
+    classes=$(classes_running "$class" | sort -u)
+    [ -n "$classes" ] || refuse "there is no test class '$class'; --which needs a name such as AmhaTest"
     for name in "${parts[@]}"; do
-        if runs_any "$name" "/$class.java"; then echo "$name"; found=yes; fi
+        if runs_any "$name" "$classes"; then echo "$name"; found=yes; fi
     done
     [ $found = yes ] || echo "$tier: no part runs $class; all its tests run in .ci/run" >&2
+}
+
+# classes_running NAME: prints /CLASS.java for the test class of that name. For an interface whose name ends in Cases, it
+# prints the test classes that implement it, and their subclasses.
+classes_running() {
+    local heir
+    if [[ $1 != *Cases ]]; then
+        find ./*/src/test/java -name '*Test.java' -printf '/%f\n' | grep -xF -e "/$1.java" || :
+        return
+    fi
+    for heir in $(heirs_of "$1"); do
+        { echo "$heir"; heirs_of "$heir" || :; } | sed 's|.*|/&.java|'
+    done
+}
+
+heirs_of() {
+    grep -rlzE --include='*Test.java' -e "class \w+[^{;]*(extends|implements)[^{;]*\b$1\b" ./*/src/test/java |
+        sed 's|.*/||; s/\.java$//'
 }
 
 # runs_any PART SOURCES: the part runs tests of one of these sources, which are given one on each line.

@@ -45,6 +45,8 @@ class NightlyTest {
                 edit ansible/tasks
                 add qdisk/DiskTest nightly installed part-qdisk
                 use qdisk/DiskTest Disks
+                use qdisk/DiskTest 'class DiskTest extends BaseTest {'
+                use qdisk/BaseTest 'class BaseTest implements DiskCases {'
                 use qdisk/Disks systemtest.kit.Loop
                 add trio/MixedTest nightly installed part-careless part-upgrades
                 add trio/QuickTest
@@ -79,6 +81,8 @@ class NightlyTest {
         qdisk/DiskTest.java        | 0      | qdisk                                                | ''
         MixedTest                  | 0      | upgrades careless-1 careless-2 careless-3 careless-4 | ''
         QuickTest                  | 0      | ''                                                   | run in .ci/run
+        DiskCases                  | 0      | qdisk                                                | ''
+        LostCases                  | 2      | ''                                                   | no test class
         iskTest                    | 2      | ''                                                   | no test class
         ''                         | 2      | ''                                                   | one test class
         """)
