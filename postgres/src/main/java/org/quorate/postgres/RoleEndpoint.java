@@ -21,7 +21,10 @@ import org.quorate.time.Moment;
 
 /** Tells a load balancer by an HTTP status whether this node is the one for writers, or one for readers. */
 final class RoleEndpoint {
-    /** A firewall can make the node's own request fail too, and a new socket does not help then. */
+    /**
+     * The least time between two reopenings of the port. A firewall can also make the node's request to itself fail,
+     * and a new socket does not help then.
+     */
     private static final Duration BETWEEN_REPAIRS = Duration.ofMinutes(1);
     private static final List<Role> WRITERS = List.of(Role.PRIMARY, Role.PRIMARY_FOR_ALL);
     /** All but {@code /readers} are Patroni's. */

@@ -15,7 +15,7 @@ public record BarredNodes(List<String> neverPrimary, List<String> neverSynchrono
         return Stream.of(list.split("[\\s,]+")).filter(node -> !node.isEmpty()).toList();
     }
 
-    /** A replica that never confirms a commit is never a member, and so cannot be promoted either. */
+    /** Whether a node may never become the primary. A {@code never_synchronous} node may lack confirmed commits. */
     public boolean fromPromotion(String node) {
         return neverPrimary.contains(node) || neverSynchronous.contains(node);
     }

@@ -87,7 +87,7 @@ final class Findings {
         return withdraw(round, List.of());
     }
 
-    /** The same for one with these troubles. */
+    /** Clears what an instance without a server has published, and publishes only these troubles. */
     static Round withdraw(Round round, List<Trouble> troubles) {
         return round.put(Attribute.FINDINGS, String.join(" ", Trouble.words(troubles, false)))
                 .put(Attribute.SETTINGS, "").put(Attribute.SLOTS, "").put(Attribute.ROOM, "")

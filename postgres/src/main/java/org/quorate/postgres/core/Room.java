@@ -30,7 +30,7 @@ record Room(Round round, Inventory inventory, Inventory.Part disk, Upkeep.Retent
                 .filter(disk -> disk.totalBytes() > 0).map(disk -> new Room(round, inventory, disk, retention)));
     }
 
-    /** Whether writes fail for lack of room. Unlike a stalled disk, such a one is helped by dropping a slot. */
+    /** Whether the disk of pg_wal has no room for a segment. Dropping a slot helps a full disk, not a stalled one. */
     static boolean isUsedUp(Round round) {
         return of(round).filter(room -> room.disk.freeBytes() < room.retention.segmentBytes()).isPresent();
     }

@@ -35,7 +35,7 @@ record StandInElection(Database database, ServiceConfiguration configuration) {
         return Stream.concat(ofBarred(replicas), freed.map(node -> score(node, LOWEST)));
     }
 
-    /** For the nodes that outlive these: none stands as a candidate unless together they have every commit. */
+    /** The scores after these nodes are lost. All survivors become unfit, unless together they have every commit. */
     Stream<NodeAttribute> afterLossOf(List<Integer> lost, ManagerSnapshot state) {
         var left = state.managers().stream().filter(node -> !lost.contains(node) && hasInstance(node, state)).toList();
         var names = left.stream().map(configuration::nameOf).toList();

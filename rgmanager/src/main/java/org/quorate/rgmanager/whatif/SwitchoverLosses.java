@@ -22,8 +22,8 @@ import org.quorate.whatif.Preview;
 import org.quorate.whatif.SwitchoverLoss;
 
 /**
- * Collects what the databases lose in some rehearsals. It goes by the promotions, so it does not matter which change
- * has caused one, or whether the primary comes back later. A primary that has failed has nothing left to lose.
+ * Collects what databases would lose, such as slots and unlogged tables, when a rehearsal promotes another node. Each
+ * promotion counts, whatever has caused it, unless the old primary had failed.
  */
 final class SwitchoverLosses {
     /** In the place of a node that the agents have yet to choose. */

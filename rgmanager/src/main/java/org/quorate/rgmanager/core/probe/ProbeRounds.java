@@ -229,7 +229,7 @@ final class ProbeRounds {
         }
     }
 
-    /** Whether a standby may have a copy of a script, which only a probe after the owner's stop can tell. */
+    /** Whether a script's program may also run on a standby. Only a probe after the owner has stopped it can tell. */
     private boolean isOpen(Round round, ServiceName service) {
         return prober.scope(service, round.request.purpose()).unshared().anyMatch(use -> Credibility.isInQuestion(use)
                 && round.all.leavesOpen(use) && !prober.credibility().isAlwaysActive(use));
