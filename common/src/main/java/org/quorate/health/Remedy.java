@@ -34,7 +34,8 @@ public enum Remedy {
     RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run `quorate start {1}` and `quorate"
             + " resume {1}`, or make sure that it is off and run `quorate resume {1} --off`."),
     REPEAT_STOP("Its stop has failed: remove the cause, then run `quorate service stop {0}`. If that keeps failing,"
-            + " stop it by hand on {1}, and confirm that (`quorate service stop {0} --stopped`).", "service stop {0}"),
+            + " stop it by hand on {1}, and confirm that (`quorate service stop {0} --stopped --force`).",
+            "service stop {0}"),
     AWAIT_END_OF_BAN("The ban ends at {2}. `quorate service clear {0} {1}` lifts it sooner.", "service clear {0} {1}"),
     STOP_OR_ADOPT("Stop or demote it on {1}, or start or resume the service, which adopts it there if only {1} runs it"
             + " and its rules allow that." + Remedy.OVERRULING),

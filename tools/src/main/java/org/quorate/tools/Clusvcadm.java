@@ -381,7 +381,8 @@ public final class Clusvcadm {
             out.println((asked != 0 && asked != ended.owner() ? "Warning: " : "") + name + " is now running on "
                     + owner);
         }
-        if (ended.result() != ServiceResult.SUCCESS || ServiceCall.isStored(wanted)) {
+        if (ended.result() != ServiceResult.SUCCESS || ServiceCall.isStored(wanted)
+                || asked != 0 && asked != ended.owner()) {
             sayWhy(ended);
         }
         if (ended.result() == ServiceResult.NO_QUORUM) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.LeadingNumber;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Range;
 import org.quorate.config.xml.Section;
@@ -36,7 +37,9 @@ final class DomainRules {
     private void nodesOf(Section domain) {
         List<Section> members = domain.children("failoverdomainnode");
         if (members.isEmpty()) {
-            domain.warning("domain-empty", domain.subject() + " has no node", "it has no effect");
+            domain.warning("domain-empty", domain.subject() + " has no node",
+                    LeadingNumber.of(domain.text("restricted").orElse("0")) != 0 ? "its services can run nowhere"
+                            : "it has no effect");
         }
         Map<String, Section> seen = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Section member : members) {

@@ -86,7 +86,9 @@ class FailedStopTest {
 
     @Test
     void administratorCanConfirmTheStop() {
-        assertThat(act(another(), ServiceRequest.DISABLE, 0, true).result()).isEqualTo(ServiceResult.WARNING);
+        var confirmed = act(another(), ServiceRequest.DISABLE, 0, true);
+        assertThat(confirmed.result()).isEqualTo(ServiceResult.WARNING);
+        assertThat(confirmed.why()).contains("is disabled on your word").doesNotContain("then run");
         assertThat(record().state()).isEqualTo(ServiceState.DISABLED);
         world.stopFailures = 0;
         assertThat(act(another(), ServiceRequest.ENABLE, another(), false).result()).isEqualTo(ServiceResult.SUCCESS);

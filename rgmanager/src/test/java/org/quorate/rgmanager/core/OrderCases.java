@@ -35,6 +35,10 @@ abstract class OrderCases {
         this.central = central;
     }
 
+    boolean central() {
+        return central;
+    }
+
     void start(long seed, String text) {
         services = DOMAINS + text;
         cluster = new ServiceWorld(seed, 3, "keep_orders='1' central_processing='" + (central ? 1 : 0) + "'", services);

@@ -74,6 +74,46 @@ class StartOutcomesTest extends OrderCases {
         }
     }
 
+    @Test
+    void aMoveWhoseTargetLosesPowerIsAnsweredByTheRecovery() {
+        for (int seed = 0; seed < 12; seed++) {
+            start(seed, DISABLED);
+            cluster.answerTo(ask(2, ServiceRequest.ENABLE));
+            int home = cluster.nodeOf("web");
+            int target = home == 3 ? 1 : 3;
+            world.durations.put("start script:app", Duration.ofSeconds(20));
+            long move = world.ask(world.node(home), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, target, false));
+            cluster.pass(5);
+
+            world.crash(world.node(target));
+
+            var answer = (RgReply.Ended) cluster.answerTo(move);
+            assertThat(answer.why()).as(cluster::story).doesNotContain("try again when");
+            if (answer.result() == ServiceResult.SUCCESS) {
+                assertThat(answer.owner()).isEqualTo(cluster.nodeOf("web")).isNotEqualTo(target);
+            }
+        }
+    }
+
+    @Test
+    void aMoveThatEndsElsewhereSaysWhyItsTargetHasRefused() {
+        start(DISABLED);
+        cluster.answerTo(ask(2, ServiceRequest.ENABLE));
+        int target = cluster.nodeOf("web") == 3 ? 1 : 3;
+        world.exitCodes.put("start script:app", 1);
+        world.durations.put("start script:app", Duration.ofSeconds(4));
+        world.durations.put("stop script:app", Duration.ofSeconds(4));
+        long move = world.ask(world.node(2), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, target, false));
+        cluster.pass(10);
+        world.exitCodes.clear();
+
+        var answer = (RgReply.Ended) cluster.answerTo(move);
+
+        assertThat(answer.owner()).as(cluster::story).isNotEqualTo(target);
+        // Under central processing, the event master answers with its own words.
+        assertThat(central() || answer.why().contains("did not start on n" + target)).as(answer::why).isTrue();
+    }
+
     private List<RgReply.Ended> cross(ServiceRequest second, int afterMillis) {
         long first = ask(1, ServiceRequest.ENABLE);
         world.runUntil(world.now().plus(Duration.ofMillis(afterMillis)));

@@ -118,6 +118,7 @@ public enum ScoreReason {
     }
 
     private static String names(List<FailoverDomain.Node> nodes) {
-        return nodes.stream().map(FailoverDomain.Node::name).collect(Collectors.joining(", ", " (", ")"));
+        return nodes.isEmpty() ? " (empty)"
+                : nodes.stream().map(FailoverDomain.Node::name).collect(Collectors.joining(", ", " (", ")"));
     }
 }

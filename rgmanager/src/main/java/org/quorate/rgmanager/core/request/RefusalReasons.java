@@ -193,6 +193,11 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
                 + "; make sure that its resources are stopped there, then run " + Phrase.CONFIRM_STOPPED.mark(service);
     }
 
+    String vouchedFor(String why) {
+        return service + " is disabled on your word; its stop on " + cluster.nameOf(cluster.self())
+                + " has failed again" + because(why);
+    }
+
     private static String because(String why) {
         return why.isEmpty() ? "" : " (" + why + ")";
     }

@@ -4,6 +4,7 @@ import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
 import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
 import static org.quorate.api.rgmanager.ServiceRequest.STOP;
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
@@ -102,8 +103,12 @@ final class Relocating {
             return backHome(context.refusedBy(List.of(preferred), refusals), then);
         }
         var rest = ServiceContext.without(others, preferred);
-        return new Round(StartRound.Occasion.NAMED_NODE, how, then, (_, refused) -> next(rest, START_RECOVER,
-                context.refused(refusals, refused), nowhere, then)).among(List.of(preferred));
+        return new Round(StartRound.Occasion.NAMED_NODE, how, then, (_, refused) -> {
+            var all = context.refused(refusals, refused);
+            return next(rest, START_RECOVER, all, nowhere, answer -> then.apply(
+                    answer.result() == ServiceResult.SUCCESS && answer.why().isEmpty()
+                            ? new Answer(answer.result(), answer.owner(), String.join("; ", all)) : answer));
+        }).among(List.of(preferred));
     }
 
     private RequestStep here(ServiceRequest how, Function<Answer, RequestStep> then,
@@ -148,7 +153,16 @@ final class Relocating {
         return new RequestStep.Because("no other member takes it: " + why, () -> new Starting(context).startHere(
                 START_RECOVER, answer -> answer.isDone()
                         ? then.apply(new Answer(ServiceResult.ORIGINAL_OWNER, context.self(), why))
+                        : isStartedByAnother()
+                        ? then.apply(new Answer(ServiceResult.SUCCESS, context.record().owner(), why))
                         : giveUp(why + "; " + answer.why(), then)));
+    }
+
+    /** A recovery takes the service if a target fails during its start. The client's answer then waits for that. */
+    private boolean isStartedByAnother() {
+        var record = context.record();
+        return record.is(STARTING, STARTED) && record.owner() != context.self()
+                && context.cluster().isOnline(record.owner());
     }
 
     private RequestStep giveUp(String why, Function<Answer, RequestStep> then) {

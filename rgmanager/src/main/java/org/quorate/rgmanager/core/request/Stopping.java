@@ -142,7 +142,8 @@ final class Stopping {
             Supplier<RequestStep> disabled = () -> context.stopEnded(DISABLED, () -> new RequestStep.Alert(
                     "Marking " + context.name() + " as 'disabled', but some resources may still be allocated!",
                     context.name() + " is disabled though its agents could not stop it",
-                    () -> then.apply(Answer.because(ServiceResult.WARNING, failed.why()))));
+                    () -> then.apply(Answer.because(ServiceResult.WARNING,
+                            vouched ? context.reasons().vouchedFor(stopped.why()) : failed.why()))));
             return new RequestStep.Because(failed.why(), vouched ? () -> new RequestStep.Vacated(disabled) : disabled);
         }
         return new RequestStep.Because(failed.why(), () -> context.stopEnded(FAILED, () -> then.apply(failed)));

@@ -41,7 +41,8 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
 
     record End(Result result, String message) {
         Optional<PlannedChange.Undo> wayBack(PlannedChange change) {
-            return change.undo().filter(undo -> result != Result.FAILED || undo.afterFailure());
+            return change.undo().filter(undo -> result != Result.FAILED || undo.afterFailure()
+                    && change.goal().look().filter(PlannedChange.Whereabouts::overtaken).isEmpty());
         }
 
         String json(PlannedChange change) {

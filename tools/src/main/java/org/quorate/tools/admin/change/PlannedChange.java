@@ -31,9 +31,10 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
      * A service, compared with its goal.
      *
      * @param untouched whether it is as it was before the change
+     * @param overtaken whether it ran before and is disabled now, so that no move takes it back
      * @param words     such as "service:web runs on node3"
      */
-    public record Whereabouts(boolean arrived, boolean untouched, String words) {}
+    public record Whereabouts(boolean arrived, boolean untouched, boolean overtaken, String words) {}
 
     /** Carries a change out. */
     @FunctionalInterface

@@ -136,7 +136,7 @@ public final class ServiceOrders {
                 return recordIn(now).filter(_ -> now.servicesKnown()).map(one -> new PlannedChange.Whereabouts(
                         now.is(one, ServiceState.STARTED) && node.map(one.owner()::equals).orElse(true),
                         record().map(old -> describe(old, status)).equals(Optional.of(describe(one, now))),
-                        describe(one, now)));
+                        isIn(ServiceState.STARTED) && one.isRecordedAs(ServiceState.DISABLED), describe(one, now)));
             } catch (IOException unknown) {
                 return Optional.empty();
             }

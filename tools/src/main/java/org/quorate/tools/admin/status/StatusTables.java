@@ -62,7 +62,9 @@ record StatusTables(ClusterStatus status, Health health, ProblemIndex index) {
     private List<String> row(ClusterStatus.Service service) {
         boolean fencing = !service.frozen()
                 && index.about(service.owner()).anyMatch(one -> one.is(ProblemKind.NODE_LOST));
-        return List.of(Names.shortName(service.name()), status.stateOf(service), service.owner(),
+        // A service that has failed to stop has no owner, and may still run on its last one.
+        return List.of(Names.shortName(service.name()), status.stateOf(service),
+                status.is(service, ServiceState.FAILED) ? service.lastOwner() : service.owner(),
                 notes(index.isSilent(service.owner()) ? "no answer from its node" : "",
                         fencing ? "waits for the fencing" : "",
                         service.frozen() ? "paused" : "", service.partial() ? "partly failed" : "",

@@ -140,7 +140,7 @@ class ChangeRunTest {
     void aMoveThatEndsOnAThirdNodeHasFailed(boolean orderFails, boolean undo, boolean homeIsUp, ChangeRun.Result result,
             String message) throws IOException, InterruptedException {
         undoes = undo;
-        var change = move(orderFails, new PlannedChange.Whereabouts(false, false, "db runs on n3"), homeIsUp);
+        var change = move(orderFails, new PlannedChange.Whereabouts(false, false, false, "db runs on n3"), homeIsUp);
 
         var end = run(false, false, change);
 
@@ -153,10 +153,17 @@ class ChangeRunTest {
     @Test
     void aRefusedMoveSaysWhyNothingIsUndone() {
         undoes = true;
-        var change = move(true, new PlannedChange.Whereabouts(false, true, "db runs on n1"), true);
+        var change = move(true, new PlannedChange.Whereabouts(false, true, false, "db runs on n1"), true);
 
         assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessage("n2 has left");
         assertThat(out.toString()).contains("Nothing is undone, because db runs on n1 as before.");
+    }
+
+    @Test
+    void aMoveThatLosesAgainstAStopOffersNoMoveBack() throws Exception {
+        var change = move(true, new PlannedChange.Whereabouts(false, false, true, "db is stopped"), true);
+
+        assertThat(run(false, false, change).message()).contains("db is stopped").doesNotContain("to undo");
     }
 
     private static PlannedChange move(boolean orderFails, PlannedChange.Whereabouts afterwards, boolean homeIsUp) {

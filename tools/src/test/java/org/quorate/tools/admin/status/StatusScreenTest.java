@@ -138,7 +138,7 @@ class StatusScreenTest {
                 n == 700 ? "" : "n1"));
 
         assertThat(scene.text()).startsWith("CRITICAL: s700 has failed\n")
-                .contains("s700      failed", "999 more  started  n1");
+                .contains("s700      failed   n1", "999 more  started  n1");
         assertThat(scene.text().lines()).hasSizeLessThan(24);
         assertThat(scene.all().text().lines()).hasSizeGreaterThan(1000);
     }
