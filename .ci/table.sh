@@ -91,8 +91,8 @@ print_parts_of_class() {
     [ $found = yes ] || echo "$tier: no part runs $class; all its tests run in .ci/run" >&2
 }
 
-# classes_running NAME: prints /CLASS.java for the test class of that name. For an interface whose name ends in Cases, it
-# prints the test classes that implement it, and their subclasses.
+# classes_running NAME: prints /CLASS.java for the test class of that name. For an interface whose name ends in Cases,
+# it prints the test classes that implement it, and their subclasses.
 classes_running() {
     local heir
     if [[ $1 != *Cases ]]; then
