@@ -9,6 +9,11 @@ _quorate_stopped: >-
      | list }}
 _quorate_new: "{{ _quorate_idle | reject('in', _quorate_stopped) | list }}"
 _quorate_outdated: "{{ _quorate_plans | selectattr('in_turn') | map(attribute='name') | list }}"
+# The first release whose patch goes on by itself, and the nodes that such a patch upgrades.
+_quorate_patching: 0.6.0
+_quorate_patched: >-
+  {{ _quorate_plans | selectattr('restart') | map(attribute='name') | list
+     if not _quorate_checking and quorate_version is version(_quorate_patching, '>=') else [] }}
 
 # This node runs all tasks that concern the whole cluster, so a failure of one ends the rest.
 _quorate_coordinator: "{{ (_quorate_running + _quorate_hosts) | first }}"

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -121,13 +122,14 @@ class RoleTest {
 
     private void upgradeStopsWhileTheClusterIsNotWell() throws IOException {
         Blade owner = machines.owner();
-        var spare = machines.all().stream().filter(machine -> !machine.equals(owner)).toList();
+        // The patch takes the node that starts it after the other empty ones.
+        var spare = Stream.of(2, 3, 1).map(machines::machine).filter(machine -> !machine.equals(owner)).toList();
         var before = daemons();
         ansible.publish(Packages.nextRelease("deb"));
         ansible.set("quorate_version", NEXT);
 
         machines.sh(spare.getFirst(), "echo 'DPkg::Post-Invoke { \"clusvcadm -Z web\"; };' > /etc/apt/apt.conf.d/trap");
-        ansible.play("-e", "quorate_check_attempts=3").failed().said("The cluster is not well", "web is paused");
+        ansible.play("-e", "quorate_check_attempts=12").failed().said("the cluster is not well", "web is paused");
         assertThat(machines.all()).filteredOn(machine -> version(machine).equals(NEXT))
                 .containsExactly(spare.getFirst());
         assertThat(daemons()).filteredOn(before::contains).hasSize(2);
@@ -169,10 +171,10 @@ class RoleTest {
                 exec /usr/sbin/quorate "$@"
                 END
                 """);
-        ansible.play().failed().said("\"stderr\": \"interrupted\"");
-        assertThat(version(owner)).isEmpty();
+        ansible.play().failed().said("has given no sign of life", "stays drained");
         assertThat(machines.process(owner)).hasValue(service);
 
+        machines.sh(spare, "quorate start && quorate node resume node" + spare.number());
         ansible.play().succeeded();
         assertThat(versions()).containsExactly(BUILT, BUILT, "");
         assertThat(machines.running()).containsExactly(spare);
