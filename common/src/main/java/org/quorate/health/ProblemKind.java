@@ -20,8 +20,8 @@ public enum ProblemKind {
     NO_MEMBER(Severity.UNKNOWN, "No member answers",
             "Nothing is known of {0}, where services may be running. Run `quorate status` there."),
     MINORITY(Severity.UNKNOWN, "{0} sees no quorum",
-            "Nothing is known of {1}, where services may be running. Switch nothing off, but run `quorate status` there"
-                    + " and check the network of {0}. If they have lost their power, switch them on."),
+            "Nothing is known of {1}, where services may be running. Switch nothing off, but switch on what has lost"
+                    + " its power, run `quorate status` there, and check the network of {0}."),
     UNCHECKED(Severity.UNKNOWN, "It is not known whether {0} could take over",
             "Look for a hung mount there, and check its ccsd and its network. During an upgrade, finish that;"
                     + " on a busy machine, run `quorate check -t 10`."),
