@@ -4,7 +4,7 @@ package org.quorate.event;
 public enum DeviceKind {
     /** It knows whether the machine itself is on, as a management board does. */
     BOARD,
-    /** The same, but it also calls a suspended machine off, as some hypervisors do. */
+    /** It knows whether the machine is on, but calls a suspended one off, as some hypervisors do. */
     SUSPENDING,
     /** It switches the mains, and also says "on" of a machine that has switched itself off. */
     OUTLET,

@@ -30,7 +30,7 @@ final class AgentSequence {
         return run(call, _ -> { });
     }
 
-    /** The same for a node's device. The time of a call that has worked goes to {@code times}. */
+    /** Runs the agent of a node's device. The time of a call that has worked goes to {@code times}. */
     FenceAgentProcess.End run(AgentCall call, String node, FenceDevice device, AgentMetadata agent,
             Consumer<Margin> times) throws IOException, InterruptedException {
         return run(call, took -> {

@@ -37,12 +37,12 @@ public record Health(List<HealthProblem> problems) {
         return ranked(Stream.concat(problems.stream(), why.map(ProblemKind.NOT_PASSED.ofCluster()::because).stream()));
     }
 
-    /** The same on a machine that is no member, and knows why. */
+    /** This verdict on a machine that is no member, and knows why. */
     public Health outside(Absence why) {
         return new Health(problems.stream().map(why::explain).toList());
     }
 
-    /** The same for an observer who knows that these nodes have been fenced, and have not been back since. */
+    /** This verdict for an observer who knows that these nodes have been fenced, and have not been back since. */
     public Health afterFencing(Set<String> nodes) {
         return new Health(problems.stream().map(one -> one.is(ProblemKind.NODE_ABSENT) && nodes.contains(one.subject())
                 ? one.advised(Remedy.SWITCH_ON) : one).toList());

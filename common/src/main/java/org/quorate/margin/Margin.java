@@ -58,7 +58,7 @@ public record Margin(Timed timed, Limit limit, List<Peak> days) {
                 && millisOf(peak) - told >= CLOSE * (limit.millis() - told)).toList();
     }
 
-    /** The same record beside another limit. */
+    /** These peaks beside another limit. */
     public Margin beside(Limit other) {
         return new Margin(timed, other, days);
     }
@@ -73,7 +73,7 @@ public record Margin(Timed timed, Limit limit, List<Peak> days) {
         return days.stream().anyMatch(peak -> peak.delayMillis() >= NOTABLE_MILLIS);
     }
 
-    /** The same as this node's measurement. */
+    /** These peaks, marked as the measurements of a node. */
     public Margin seenBy(String node) {
         return new Margin(timed, limit, days.stream().map(peak ->
                 new Peak(peak.atMs(), peak.millis(), peak.limitMillis(), peak.paceMillis(), node)).toList());

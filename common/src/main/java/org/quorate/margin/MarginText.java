@@ -26,7 +26,7 @@ public record MarginText(Margin margin, ZoneId zone) {
                         + habit(margin.closeDays()).map(time -> ", each time at about " + time).orElse(""));
     }
 
-    /** The same for a limit that is not in force yet. */
+    /** The longest peak beside a limit that is not in force yet. */
     public String beforeChange() {
         return took() + " s on " + when(margin.longest()) + ", and its limit would be "
                 + seconds(margin.limit().millis()) + " s" + scope();

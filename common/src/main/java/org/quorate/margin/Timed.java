@@ -21,7 +21,7 @@ public record Timed(Kind kind, String subject, String part, String action, int d
         FENCE,
         /** The time from the start of one cycle on the quorum disk to the end of the next. */
         DISK,
-        /** The same on an arbiter. */
+        /** The time from the start of one cycle on the arbiter to the end of the next. */
         ARBITER;
 
         /** As in the metrics. */

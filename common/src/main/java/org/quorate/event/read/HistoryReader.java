@@ -36,7 +36,7 @@ public record HistoryReader(Paths paths, String program) {
         return since(sinceMillis, LIMIT);
     }
 
-    /** The same with a time limit for the nodes. */
+    /** The events since a wall-clock time, from the nodes that answer within a limit. */
     public History since(long sinceMillis, Duration limit) throws IOException {
         long age = System.currentTimeMillis() - sinceMillis;
         return ask(new InternalRequest.EventsQuery(age, limit.toMillis(), false, ""), limit.plus(LIMIT));

@@ -29,7 +29,7 @@ public record MarginsReader(Paths paths, String program) {
         return ask(new InternalRequest.MarginsQuery(mostOfKind, false));
     }
 
-    /** The same with only the days that a verdict needs. Root can get all margins this way. */
+    /** The margins with only the days that a verdict needs. Root can get all margins this way. */
     public Margins readBrief(int mostOfKind) throws IOException {
         return ask(new InternalRequest.MarginsQuery(mostOfKind, true));
     }

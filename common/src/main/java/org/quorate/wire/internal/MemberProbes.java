@@ -71,7 +71,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
                 essentials, notUnfenced, headStarts, margins);
     }
 
-    /** The same with these margins. */
+    /** These probes with the margins that are close to their limits. */
     public MemberProbes with(List<Margin> close) {
         return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
                 passedTests, essentials, notUnfenced, headStarts, close);

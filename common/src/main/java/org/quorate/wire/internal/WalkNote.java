@@ -44,7 +44,7 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
                         form.group(4) == null ? 0 : Long.parseLong(form.group(4)), form.group(5), form.group(6), ""));
     }
 
-    /** The same with its driver. */
+    /** This note with the member that drives the walk. */
     public WalkNote drivenBy(String member) {
         return new WalkNote(command, progress, chunks, id, node, drained, member);
     }

@@ -84,7 +84,7 @@ public final class Guard {
         return may(call, Permission.VIEW, cluster);
     }
 
-    /** The same for any permission. */
+    /** Whether the caller is still logged in and has a permission for a cluster. */
     public boolean may(Exchange call, Permission permission, String cluster) {
         return findAccount(call).filter(account -> may(call, account, permission, cluster)).isPresent();
     }

@@ -61,7 +61,7 @@ final class Cluster implements AutoCloseable {
         void apply(Path disk) throws IOException;
     }
 
-    /** The same with further files, or another cluster.conf. */
+    /** Builds a cluster whose disks have further files, or another cluster.conf. */
     static Cluster build(Layout layout, Path folder, DiskChange change) throws IOException {
         Path disks = Files.createDirectory(folder.resolve("disks"));
         String disk = Build.HOME + "/system-tests/src/test/site/ordinary/disk";

@@ -19,7 +19,7 @@ public record GivenCommands(Paths paths) {
         EventRecorder.ofCommand(paths).recordNow(new ClusterEvent.CommandGiven(words, caller()));
     }
 
-    /** The same only if there is a login to name: for a command whose order says all the rest. */
+    /** Records a command only if there is a login to name, because its order says all the rest. */
     public void recordLogin(String words) {
         if (!caller().equals(System.getProperty("user.name"))) {
             record(words);

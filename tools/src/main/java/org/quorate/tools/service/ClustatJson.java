@@ -36,7 +36,7 @@ public final class ClustatJson {
         return documentWith(Map.of());
     }
 
-    /** The same with further fields at its end. */
+    /** The whole document, with further fields at its end. */
     public String documentWith(Map<String, Object> more) {
         var status = view.status();
         var document = new LinkedHashMap<>(object(

@@ -37,7 +37,7 @@ public final class WhyText {
         return text(wording, Optional.empty());
     }
 
-    /** The same with the service's last failure, by the record of events. */
+    /** The whole explanation, with the service's last failure from the record of events. */
     public String text(Wording wording, Optional<HistoryEvent> failure) {
         state(explanation.record());
         if (!explanation.waitsFor().isEmpty()) {

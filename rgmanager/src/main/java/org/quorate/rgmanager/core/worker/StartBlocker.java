@@ -36,7 +36,7 @@ public final class StartBlocker {
         return found().map(Obstacle::why);
     }
 
-    /** The same, to be read behind "it waits for". */
+    /** What keeps the service from starting, in words that follow "it waits for". */
     public Optional<String> awaited() {
         return found().map(one -> one.awaited() + one.why());
     }

@@ -91,7 +91,7 @@ public final class ChangeOptions {
         return runPart(paths -> new OpenWalk(paths).objectTo(planner.plan(paths), spec.qualifiedName()));
     }
 
-    /** The same for one part of a change that has been accepted as a whole. */
+    /** Runs one part of a change that has been accepted as a whole. Returns the exit status. */
     public int runPart(Planner planner) throws IOException, InterruptedException {
         var wait = settleWait();
         var paths = Paths.ofSystem();
@@ -118,7 +118,7 @@ public final class ChangeOptions {
         return end.result().exitStatus();
     }
 
-    /** The same change, which enters the record of events if the gate lets it act. */
+    /** Makes a change enter the record of events if the gate lets it act. */
     private PlannedChange recorded(PlannedChange change, Paths paths) {
         return !change.changes() ? change : new PlannedChange(change.effect(), true, change.settles(), out -> {
             new GivenCommands(paths).record(spec.qualifiedName());

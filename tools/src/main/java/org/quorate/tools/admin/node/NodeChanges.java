@@ -51,7 +51,7 @@ public final class NodeChanges {
         return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))));
     }
 
-    /** The same for an administrator, whose drain no open walk lifts. */
+    /** Drains or resumes a node for an administrator, whose drain no open walk lifts. */
     PlannedChange drainByHand(String node, boolean drained) throws IOException {
         var change = drain(node, drained);
         return new PlannedChange(change.effect(), change.changes(), change.settles(), progress -> {

@@ -100,7 +100,7 @@ record NodeTurns(StepContext context) {
         }
     }
 
-    /** The same with the walk's limit, but never less than a few of the node's signs of life. */
+    /** Gives a turn with the walk's time limit, but never less than a few of the node's signs of life. */
     Answer take(String verb) throws IOException, InterruptedException {
         var least = Duration.ofSeconds(20);
         return take(verb, context.terms().timeout().compareTo(least) < 0 ? least : context.terms().timeout());

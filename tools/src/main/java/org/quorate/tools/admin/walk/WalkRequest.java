@@ -32,7 +32,7 @@ record WalkRequest(WalkMode mode, List<String> services, List<String> nodes, Lis
         this(mode, services, List.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
-    /** The same for these nodes. */
+    /** This request, limited to these nodes. */
     WalkRequest on(List<String> named) {
         return new WalkRequest(mode, services, named, command, onlyIf, rebootIf);
     }

@@ -39,7 +39,7 @@ final class ModelCluster implements WalkStore.Values {
     boolean stranded;
     /** The number of writes and actions until the driver loses its power. */
     int powerLeft = Integer.MAX_VALUE;
-    /** The same until a colleague aborts. */
+    /** The number of writes and actions until a colleague aborts. */
     int abortLeft = Integer.MAX_VALUE;
     private Ledger driven;
     private long nowMs = 1000;
