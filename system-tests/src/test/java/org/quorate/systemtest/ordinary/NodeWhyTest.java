@@ -146,8 +146,9 @@ class NodeWhyTest {
 
         victim.links(Links.BOTH);
         victim.powerOn();
-        victim.run("sh", "-c", "rm /etc/cluster/noboot; setsid -f /etc/init.d/cluster.sh > /var/log/boot.log 2>&1")
-                .text();
+        // Each fault counts as the node's first. Its return would otherwise be delayed by up to four minutes.
+        victim.run("sh", "-c", "rm -f /etc/cluster/noboot /var/lib/cluster/cman.failure;"
+                + " setsid -f /etc/init.d/cluster.sh > /var/log/boot.log 2>&1").text();
         cluster.await(one + " is back", () -> NodeFiles.exists(victim, "run/cluster/rgmanager.active"));
         var back = ask(other, name, one + " back", began);
         assertThat(back.path("back").asBoolean()).as(back.toString()).isTrue();
