@@ -25,35 +25,21 @@ markdown_extensions:
       slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
 
 nav:
-  - Start:
+  - Guides:
       - Overview: index.md
       - getting-started.md
       - getting-started.zh-CN.md
-      - packages.md
-      - platforms.md
-      - Coming from RHCS: differences.md
-      - pacemaker.md
-  - Concepts:
       - concepts.md
-      - two-nodes.md
-      - placement.md
-      - replicated-services.md
-      - ordinary-trouble.md
-      - hidden-faults.md
-      - security.md
-  - Tasks:
+      - install.md
+      - fencing.md
+      - services.md
       - administration.md
       - drill.md
-      - work-by-hand.md
-      - ansible.md
-      - fencing.md
-      - network.md
       - monitoring.md
-      - margins.md
-      - console.md
       - troubleshooting.md
-      - recovery.md
-      - upgrade.md
+      - limits.md
+      - Coming from RHCS: differences.md
+      - pacemaker.md
   - Recipes:
       - Overview: recipes/README.md
       - recipes/nginx.md
@@ -74,8 +60,10 @@ nav:
       - man/quorate.md
       - cluster.conf.md
       - agents.md
+      - agent-interface.md
       - events.md
       - locks.md
+      - ansible.md
       - http-api.md
       - clustat-json.md
       - Other commands:
@@ -117,47 +105,12 @@ nav:
           - man/ricci.md
           - man/cluster.conf.md
           - man/qdisk.md
-      - limits.md
+      - ordinary-trouble.md
+      - watchdog-devices.md
+      - rhcs-edge-cases.md
+      - pacemaker-import.md
       - benchmarks.md
       - lock-benchmarks.md
       - glossary.md
       - CHANGELOG.md
       - Security policy: SECURITY.md
-  - Development:
-      - Overview: dev/README.md
-      - CONTRIBUTING.md
-      - dev/architecture.md
-      - Working on the code:
-          - dev/extending.md
-          - dev/console-development.md
-          - dev/terms.md
-          - dev/measuring.md
-          - dev/manual.md
-          - dev/releasing.md
-      - Why no service runs twice:
-          - dev/node-safety.md
-          - dev/service-safety.md
-          - dev/voting-model.md
-          - dev/stored-values.md
-          - dev/walks.md
-          - dev/quorum-disk.md
-          - dev/arbiter.md
-          - dev/postgresql-internals.md
-      - Rules and formats:
-          - dev/daemon-shell.md
-          - dev/epochs.md
-          - dev/files.md
-          - dev/events.md
-          - dev/daemon-rules.md
-          - dev/protocol.md
-          - dev/prediction.md
-          - dev/agent-interface.md
-          - dev/watchdog-devices.md
-      - Compatibility:
-          - dev/rhcs-edge-cases.md
-          - dev/pacemaker-import.md
-      - Tests:
-          - dev/simulator.md
-          - dev/trouble-tests.md
-          - dev/hidden-fault-tests.md
-          - dev/recipe-tests.md

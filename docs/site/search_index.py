@@ -4,7 +4,7 @@ import json
 import re
 from pathlib import Path
 
-FOUND_BY_TITLE_ONLY = ("dev/", "CONTRIBUTING.", "CHANGELOG.")
+FOUND_BY_TITLE_ONLY = ("CHANGELOG.",)
 
 
 def words_by_location(overview: str) -> dict[str, str]:

@@ -56,10 +56,12 @@ done
 # The pages of docs/ are installed beside the README, so the links between them change.
 doc=$tree/usr/share/doc/quorate
 cp -R "$source/docs/." "$source"/*.md "$source/LICENSE" "$doc"
-rm -r "$doc/build-site" "$doc/site"
+# The developers' pages stay in the sources, so a link to one of them becomes its text.
+rm -r "$doc/build-site" "$doc/site" "${doc:?}/dev" "$doc/CONTRIBUTING.md"
+sed -Ei 's,\[([^]]*)\]\((docs/dev/|CONTRIBUTING\.md)[^)]*\),\1,g' "$doc"/*.md
 sed -i 's,](docs/,](,g; s,](\.\./etc/cluster/,](examples/,g; s,](\.\./,](,g' "$doc"/*.md
 sed -i 's,](\.\./\.\./,](../,g' "$doc"/*/*.md
-sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/network.md" > "$doc/examples/nftables.conf"
+sed -n '/^```nft/,/^```/{/^```/!p}' "$doc/install.md" > "$doc/examples/nftables.conf"
 # What is only read by others is not run: rgmanager takes every executable file there for an agent.
 for file in "$tree"/usr/share/cluster/* "$tree"/etc/init.d/*-functions; do
     case $file in *.sh) ;; *) [ ! -f "$file" ] || chmod 644 "$file" ;; esac

@@ -117,7 +117,7 @@ class GettingStartedTest {
         machines.sh(machine, "rm /etc/default/cluster && clusvcadm -r web -m node3");
         String daemons = "ps -o pid,lstart $(cat /run/cluster/*.pid)";
         String before = machines.sh(machine, daemons);
-        var commands = Page.of("upgrade.md").section("Node by node");
+        var commands = Page.of("drill.md").section("Node by node");
 
         reader.run(machine, commands.getFirst());
         assertThat(machines.sh(machine, daemons)).isEqualTo(before);

@@ -81,7 +81,7 @@ class TwoNodesApartTest {
     private void startFirewalld(Blade machine) throws IOException {
         machines.sh(machine, "mkdir /run/dbus && dbus-daemon --system --fork && firewalld");
         machines.await("firewalld runs", () -> machine.run("firewall-cmd", "--state").success());
-        var page = Files.readString(Build.HOME.resolve("docs/network.md"));
+        var page = Files.readString(Build.HOME.resolve("docs/install.md"));
         int begin = page.indexOf("firewall-cmd --reload");
         machines.sh(machine, "set -e; " + page.substring(begin, page.indexOf("```", begin)));
         assertThat(machines.sh(machine, "nft list table inet firewalld")).contains("dport 5405", "reject");

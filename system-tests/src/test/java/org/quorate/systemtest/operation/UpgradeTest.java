@@ -16,7 +16,7 @@ import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Releases;
 
-/** Three nodes of an earlier release are brought to this one, by docs/upgrade.md. */
+/** Three nodes of an earlier release are brought to this one, by docs/drill.md. */
 @Tag("installed")
 @Tag("packages")
 @Tag("nightly")
@@ -131,7 +131,7 @@ class UpgradeTest {
     private void upgrade(Blade machine, String only) throws IOException {
         String data = "cksum /etc/cluster/* /etc/sysconfig/cluster /var/lib/cluster/history/cluster.conf-1-*";
         String before = machines.sh(machine, data);
-        List<Page.Command> commands = Page.of("upgrade.md").section("With init scripts").stream()
+        List<Page.Command> commands = Page.of("drill.md").section("With init scripts").stream()
                 .filter(command -> command.line().startsWith(only)).toList();
         assertThat(commands).isNotEmpty();
         for (Page.Command command : commands) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.systemtest.kit.Build;
 
-/** The faults of docs/hidden-faults.md. The check finds none of them, or the drill would not begin. */
+/** The faults of docs/monitoring.md. The check finds none of them, or the drill would not begin. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-drill")

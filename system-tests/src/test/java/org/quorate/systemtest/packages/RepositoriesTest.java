@@ -19,7 +19,7 @@ import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
 
 /**
- * apt and dnf, set up as docs/packages.md says, with the repositories of two releases. The web server listens on the
+ * apt and dnf, set up as docs/install.md says, with the repositories of two releases. The web server listens on the
  * loopback address of the machine, which has no other repository.
  */
 @Tag("installed")
@@ -185,7 +185,7 @@ class RepositoriesTest {
     }
 
     private void addRepository(String file, String language, String key) throws Exception {
-        Page page = Page.of("packages.md");
+        Page page = Page.of("install.md");
         assertThat(page.text()).contains(file);
         serve("first");
         sh("""

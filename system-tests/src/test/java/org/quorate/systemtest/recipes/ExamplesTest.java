@@ -28,7 +28,7 @@ class ExamplesTest {
 
     @Test
     void theThirdVoteIsValid() throws IOException {
-        assertValid(Page.of("fencing.md").block("xml"), 2, Page.of("two-nodes.md").block("xml"));
+        assertValid(Page.of("fencing.md").block("xml"), 2, Page.of("concepts.md").block("xml"));
     }
 
     /** An example of fencing has node1, an empty line, and its devices. The other nodes are made like it. */

@@ -65,7 +65,7 @@ class RecipesTest implements RecipeCases {
                     systemctl enable --now nginx""");
             String pid = machines.sh(machines.machine(2), "cat /run/nginx.pid");
 
-            var tasks = Page.of("work-by-hand.md");
+            var tasks = Page.of("services.md");
             site.follow(nginx, tasks.section("Bring a running application under the cluster"));
             assertThat(machines.sh(machines.machine(2), "cat /run/nginx.pid")).as("not restarted").isEqualTo(pid);
             site.reader().follow(tasks.section("Restore data by hand"));

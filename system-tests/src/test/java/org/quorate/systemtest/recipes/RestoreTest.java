@@ -10,14 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Page;
 
-/** Runs the commands of docs/recovery.md, each section after the loss that it describes. */
+/** Runs the commands of docs/troubleshooting.md, each section after the loss that it describes. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-recipes")
 class RestoreTest {
     @Test
     void theRecoveryGuideWorksAsWritten(@TempDir Path folder) throws Exception {
-        var page = Page.of("recovery.md");
+        var page = Page.of("troubleshooting.md");
         try (var site = RecipeSite.boot(folder, "recovery", 3, 3, "none.service")) {
             var machines = site.machines();
             var reader = site.reader();

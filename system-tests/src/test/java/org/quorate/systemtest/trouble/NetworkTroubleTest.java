@@ -27,7 +27,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 @Tag("part-trouble")
 class NetworkTroubleTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Path RULES = Build.HOME.resolve("docs/network.md");
+    private static final Path RULES = Build.HOME.resolve("docs/install.md");
     private static final String NO_MULTICAST = """
             table inet cloud {
                 chain output {
