@@ -18,11 +18,11 @@
   <modules>
     <module>client</module>
     <module>common</module>
-    <!-- Its tests take longest, so a parallel build starts it first. -->
+    <!-- The tests of these two take longest, so a parallel build starts them first. -->
     <module>rgmanager</module>
+    <module>fenced</module>
     <module>ccsd</module>
     <module>cman</module>
-    <module>fenced</module>
     <module>arbiter</module>
     <module>qdisk</module>
     <module>dlm</module>

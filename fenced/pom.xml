@@ -10,6 +10,9 @@
   <artifactId>quorate-fenced</artifactId>
   <name>Quorate fenced</name>
   <description>The fence domain: cuts off nodes that left without saying so</description>
+  <properties>
+    <quorate.quick.forks>2</quorate.quick.forks>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
