@@ -105,10 +105,16 @@ nav:
           - man/ricci.md
           - man/cluster.conf.md
           - man/qdisk.md
-      - ordinary-trouble.md
-      - watchdog-devices.md
-      - rhcs-edge-cases.md
-      - pacemaker-import.md
+      - In detail:
+          - placement.md
+          - replicated-services.md
+          - probes.md
+          - watchdog.md
+          - packages.md
+          - ordinary-trouble.md
+          - tested.md
+          - rhcs-edge-cases.md
+          - pacemaker-import.md
       - benchmarks.md
       - lock-benchmarks.md
       - glossary.md

@@ -101,7 +101,7 @@ public final class WatchdogDevice implements Closeable {
                 LOG.warn("{} is softdog, which cannot reset a kernel whose processors are all stuck", path);
             } else if (Drivers.cutsCrashDumpShort(paths, device.timeout())) {
                 LOG.warn("after a kernel panic, {} resets this node within {} s, probably before kdump has written its"
-                        + " dump; to get dumps, see fencing.md", path, device.timeout().toSeconds());
+                        + " dump; to get dumps, see watchdog.md", path, device.timeout().toSeconds());
             }
             LOG.info("the watchdog {} ({}) works, with a timeout of {} s", path, device.identity(),
                     device.timeout().toSeconds());

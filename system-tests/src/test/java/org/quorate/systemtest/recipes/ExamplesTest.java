@@ -28,7 +28,20 @@ class ExamplesTest {
 
     @Test
     void theThirdVoteIsValid() throws IOException {
-        assertValid(Page.of("fencing.md").block("xml"), 2, Page.of("concepts.md").block("xml"));
+        assertValid(Page.of("fencing.md").block("xml"), 2, Page.of("concepts.md").blocks("xml").getLast());
+    }
+
+    @Test
+    void theWholeClusterConfIsValid() throws IOException {
+        assertValid(Page.of("concepts.md").block("xml"));
+    }
+
+    @Test
+    void theExamplesOfServicesAreValid() throws IOException {
+        String fencing = Page.of("fencing.md").block("xml");
+
+        assertThat(Page.of("services.md").blocks("xml")).isNotEmpty()
+                .allSatisfy(xml -> assertValid(fencing, 3, "<rm>" + xml + "</rm>"));
     }
 
     /** An example of fencing has node1, an empty line, and its devices. The other nodes are made like it. */
@@ -38,11 +51,14 @@ class ExamplesTest {
         for (int id = 1; id <= count; id++) {
             nodes.append(parts[0].replaceAll("(?<!host)1\"", id + "\""));
         }
-        String conf = """
+        assertValid("""
                 <cluster name="shop" config_version="1">
                   <clusternodes>%s</clusternodes><fencedevices>%s</fencedevices>%s
                 </cluster>
-                """.formatted(nodes, parts[1], sections);
+                """.formatted(nodes, parts[1], sections));
+    }
+
+    private static void assertValid(String conf) {
         assertThat(ClusterValidation.of(ClusterFile.parse(conf.getBytes(UTF_8))).problems()).isEmpty();
     }
 }

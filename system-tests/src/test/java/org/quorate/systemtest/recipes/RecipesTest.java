@@ -49,7 +49,7 @@ class RecipesTest implements RecipeCases {
     }
 
     @Test
-    void aRunningApplicationIsAdoptedAndThenRestoredByHand() throws Exception {
+    void theServicesGuideWorksAsWritten() throws Exception {
         Needs.programs("nginx", "mkfs.ext4");
         try (var site = boot("by-hand", 2, "nginx.service")) {
             site.createCluster();
@@ -70,7 +70,31 @@ class RecipesTest implements RecipeCases {
             assertThat(machines.sh(machines.machine(2), "cat /run/nginx.pid")).as("not restarted").isEqualTo(pid);
             site.reader().follow(tasks.section("Restore data by hand"));
             assertThat(machines.twice()).isEmpty();
+
+            assertTheExampleScriptWorks(site, tasks);
         }
+    }
+
+    private static void assertTheExampleScriptWorks(RecipeSite site, Page page) {
+        var machines = site.machines();
+        var node1 = machines.machine(1);
+        var node2 = machines.machine(2);
+        String script = "/usr/local/sbin/manual";
+        String fetch = "curl -fsS -m 2 http://192.168.100.31:8080/index.md";
+        machines.everywhere("cat > " + script + " <<'END'\n" + page.block("sh") + "END");
+        site.reader().follow(page.section("Write a script"));
+
+        machines.sh(node1, "quorate service move manual node1 && quorate service move manual node2");
+        assertThat(machines.sh(node2, fetch)).startsWith("# The Quorate manual");
+        assertThat(machines.sh(node1, script + " status; echo $?; " + script + " stop; echo $?").lines())
+                .as("on the former owner").containsExactly("3", "0");
+        String pid = machines.sh(node2, "cat /run/manual.pid").strip();
+        assertThat(machines.sh(node2, script + " start && cat /run/manual.pid").strip())
+                .as("a second start").isEqualTo(pid);
+
+        machines.sh(node2, "kill -KILL " + pid);
+        machines.await("the server is restarted", () -> node2.run("sh", "-c",
+                "[ $(cat /run/manual.pid) != " + pid + " ] && " + fetch).success());
     }
 
     @Test
