@@ -49,15 +49,18 @@ public final class EventBytes {
     /**
      * Some entries of a byte string.
      *
-     * @param firstMillis the time at which the whole string begins; 0 if it has no entry that tells that
+     * @param firstMillis  the time at which the whole string begins; 0 if it has no entry that tells that
+     * @param damagedBytes how many bytes are no entry, and may have held events of the selected time
      */
-    public record Selection(byte[] bytes, long firstMillis) {}
+    public record Selection(byte[] bytes, long firstMillis, int damagedBytes) {}
 
     /** Selects the entries from a time on. It does not decode their events, and so needs little memory. */
     public static Selection since(byte[] bytes, long sinceMillis) {
         var kept = new ByteArrayOutputStream();
         var first = new ArrayList<Long>(1);
+        var damage = new Damage();
         scan(bytes, (entry, whole) -> {
+            damage.upTo(whole, entry.at() >= sinceMillis);
             // What a node finds after a boot is dated back, perhaps to a time without a record.
             if (first.isEmpty() && !EventKinds.typeOf(entry.kind()).equals(Optional.of(ClusterEvent.Noticed.class))) {
                 first.add(entry.at());
@@ -66,7 +69,37 @@ public final class EventBytes {
                 kept.write(bytes, whole.position(), whole.remaining());
             }
         });
-        return new Selection(kept.toByteArray(), first.isEmpty() ? 0 : first.getFirst());
+        return new Selection(kept.toByteArray(), first.isEmpty() ? 0 : first.getFirst(), damage.inAllOf(bytes));
+    }
+
+    /** The bytes from the first intact entry on, for a string that begins in the middle of a file. */
+    public static byte[] fromFirstEntry(byte[] bytes) {
+        var buffer = ByteBuffer.wrap(bytes);
+        int at = 0;
+        while (at + HEADER_BYTES <= bytes.length && payloadAt(buffer, at).isEmpty()) {
+            at++;
+        }
+        return Arrays.copyOfRange(bytes, at, bytes.length);
+    }
+
+    /** Counts the bytes between the intact entries. */
+    private static final class Damage {
+        /** Where the last intact entry has ended. */
+        private int end;
+        private int count;
+
+        void upTo(ByteBuffer entry, boolean selected) {
+            count += selected ? entry.position() - end : 0;
+            end = entry.limit();
+        }
+
+        /** An unfinished last entry is no damage, since it may be being written. */
+        int inAllOf(byte[] bytes) {
+            var rest = ByteBuffer.wrap(bytes, end, bytes.length - end);
+            int size = rest.remaining();
+            boolean unfinished = size < HEADER_BYTES || rest.getInt() == MAGIC && rest.getInt() > size - HEADER_BYTES;
+            return count + (unfinished ? 0 : size);
+        }
     }
 
     /** Gives each intact entry, with its place in the bytes. */

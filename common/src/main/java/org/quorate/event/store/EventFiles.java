@@ -97,7 +97,8 @@ public record EventFiles(Path folder) {
         byte[] newer = end(newer(series), mostBytes);
         byte[] older = end(older(series), mostBytes - newer.length);
         byte[] events = ByteBuffer.allocate(older.length + newer.length).put(older).put(newer).array();
-        return new Tail(events, newer.length == mostBytes || Files.exists(older(series)));
+        return new Tail(events.length == mostBytes ? EventBytes.fromFirstEntry(events) : events,
+                newer.length == mostBytes || Files.exists(older(series)));
     }
 
     private static byte[] end(Path path, int mostBytes) throws IOException {

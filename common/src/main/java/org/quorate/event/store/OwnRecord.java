@@ -61,12 +61,17 @@ public final class OwnRecord {
         var events = new ByteArrayOutputStream();
         long first = Long.MAX_VALUE;
         long cutAt = 0;
+        int damaged = 0;
         for (var tail : Stream.concat(tails.stream(), Stream.of(new EventFiles.Tail(EventBytes.of(spooled), false)))
                 .toList()) {
             var selected = EventBytes.since(tail.events(), sinceMillis);
             events.writeBytes(selected.bytes());
+            damaged += selected.damagedBytes();
             first = selected.firstMillis() == 0 ? first : Math.min(first, selected.firstMillis());
             cutAt = tail.cut() ? Math.max(cutAt, selected.firstMillis()) : cutAt;
+        }
+        if (damaged > 0) {
+            problem = damaged + " bytes of its record in " + files.folder() + " are damaged";
         }
         return new NodeEvents(self, problem, 0, first == Long.MAX_VALUE ? 0 : Math.max(first, cutAt),
                 events.toByteArray());

@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.EventBytes;
@@ -78,6 +81,46 @@ class OwnRecordTest {
         assertThat(new EventSpool(paths()).batches()).hasSize(EventSpool.MOST_BATCHES + 1);
         assertThat(EventBytes.read(read(0).events())).map(Recorded::event).startsWith(LOSS, step(5))
                 .endsWith(step(EventSpool.MOST_BATCHES + 4));
+    }
+
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # entry | since | intact | reported | because
+          0     | 0     | 2      | true     | the first entry is damaged
+          1     | 0     | 2      | true     | one in the middle is
+          2     | 0     | 2      | true     | the last one is
+          0     | 3     | 1      | false    | the damage lies before the time that is asked for
+        """)
+    void damageIsReportedAndCostsOnlyItsEntry(int entry, long since, int intact, boolean reported, String because)
+            throws IOException {
+        var file = threeEntries();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 3 * entry + 100] ^= 1;
+        Files.write(file, bytes);
+
+        var record = read(since);
+
+        assertThat(EventBytes.read(record.events())).hasSize(intact);
+        assertThat(record.problem()).as(because).isEqualTo(!reported ? ""
+                : bytes.length / 3 + " bytes of its record in " + file.getParent() + " are damaged");
+    }
+
+    @Test
+    void neitherAWriteUnderWayNorAShortReadIsDamage() throws IOException {
+        var file = threeEntries();
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 100));
+
+        var record = new OwnRecord(paths(), "n1").since(0, bytes.length - 200, Duration.ofMinutes(1));
+
+        assertThat(record.problem()).isEmpty();
+        assertThat(EventBytes.read(record.events())).map(Recorded::event).containsExactly(step(2));
+    }
+
+    private Path threeEntries() throws IOException {
+        var files = new EventFiles(paths());
+        files.append(LongStream.rangeClosed(1, 3).mapToObj(at -> new Recorded("n1", at, step(at))).toList());
+        return files.folder().resolve(Series.SERVICES.fileName());
     }
 
     @Test

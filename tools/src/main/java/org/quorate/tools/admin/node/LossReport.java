@@ -32,7 +32,8 @@ record LossReport(String node, Optional<NodeLoss> loss, Optional<NodeLoss> earli
         return new LossReport(node, loss, loss.filter(one -> one.basis() == Basis.LEFT)
                 .flatMap(_ -> history.latestLoss(node)).map(incident -> NodeLoss.of(incident, node)),
                 history.sources().stream().filter(one -> !one.problem().isEmpty())
-                        .map(one -> "The record of " + one.node() + " is missing: " + one.problem()).toList());
+                        .map(one -> "The record of " + one.node() + " is "
+                                + (one.fromMillis() == 0 ? "missing: " : "incomplete: ") + one.problem()).toList());
     }
 
     String text(Display display, ClockText clock) {
