@@ -3,6 +3,7 @@ package org.quorate.tools.admin.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
@@ -61,13 +62,27 @@ record IncidentText(LatestFault fault, ClusterStatus status) {
         var ended = over.size() <= Topic.FEW ? over.stream().map(IncidentText::of)
                 : Stream.of(Prose.of("{0} started again, each after at most {1}.", names(over),
                         EventText.time(over.stream().mapToLong(Outage::millis).max().orElseThrow())));
-        // The record of a start may be missing, so the present state decides.
+        return Stream.concat(ended, status.quorum().quorate() ? stillDown() : withoutQuorum()).toList();
+    }
+
+    /** The record of a start may be missing, so the present state decides. */
+    private Stream<Prose> stillDown() {
         Set<String> idle = status.services().stream().filter(one -> !status.is(one, ServiceState.STARTED))
                 .map(ClusterStatus.Service::name).collect(Collectors.toSet());
-        var open = fault.incident().outages().stream()
-                .filter(one -> status.servicesKnown() && !one.isOver() && idle.contains(one.service())).toList();
-        return Stream.concat(ended, Stream.of(Prose.of("Not started again so far: {0}.", names(open)))
-                .filter(_ -> !open.isEmpty())).toList();
+        return aboutOpen("Not started again so far: {0}.",
+                one -> status.servicesKnown() && idle.contains(one.service()));
+    }
+
+    /** Other nodes may be quorate and run these services, so this node tells only what it has seen. */
+    private Stream<Prose> withoutQuorum() {
+        return Stream.concat(aboutOpen("Without quorum, the services here had to stop: {0}.",
+                        one -> status.has(one.from())),
+                aboutOpen("Last seen on a node that is out of reach: {0}.", one -> !status.has(one.from())));
+    }
+
+    private Stream<Prose> aboutOpen(String pattern, Predicate<Outage> which) {
+        var open = fault.incident().outages().stream().filter(one -> !one.isOver()).filter(which).toList();
+        return open.isEmpty() ? Stream.empty() : Stream.of(Prose.of(pattern, names(open)));
     }
 
     private static Prose of(Outage outage) {

@@ -98,6 +98,16 @@ class IncidentTextTest {
     }
 
     @Test
+    void aMinorityNamesTheServicesThatItHasStoppedOrLostSightOf() {
+        scene.at(10, new ClusterEvent.NodeLost("n2", 5, false)).at(10, new ClusterEvent.NodeLost("n3", 5, false))
+                .at(10.1, step("db", Step.LOST, "n2")).at(10.2, step("web", Step.STOPPING, "n1"))
+                .node("n2", "lost").node("n3", "lost");
+
+        assertThat(scene.text()).contains("Without quorum, the services here had to stop: web.\n",
+                "Last seen on a node that is out of reach: db.\n").doesNotContain("Not started again");
+    }
+
+    @Test
     void manyOutagesTakeOneLine() {
         var services = IntStream.range(0, 1000).mapToObj(n -> "s" + n).toList();
         n3LosesItsPower(services);
