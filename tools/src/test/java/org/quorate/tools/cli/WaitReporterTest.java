@@ -2,6 +2,11 @@ package org.quorate.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,5 +22,17 @@ class WaitReporterTest {
         """)
     void printsAReasonOnce(String last, String now, boolean printed) {
         assertThat(WaitReporter.isNews(now, last)).isEqualTo(printed);
+    }
+
+    @Test
+    void remindsOnlyAPersonOfAReasonThatLasts() {
+        assertThat(twoMinutes(new WaitReporter.Lines(true))).containsExactly("a start", "a start (15 s so far)",
+                "a start (30 s so far)", "a start (60 s so far)", "a start (120 s so far)");
+        assertThat(twoMinutes(new WaitReporter.Lines(false))).containsExactly("a start");
+    }
+
+    private static Stream<String> twoMinutes(WaitReporter.Lines lines) {
+        return LongStream.rangeClosed(1, 40).mapToObj(look -> lines.next("a start", Duration.ofSeconds(3 * look)))
+                .flatMap(Optional::stream);
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.ccs.ChangedSettings;
 import org.quorate.tools.ccs.CmanVersion;
 import org.quorate.tools.ccs.Login;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.service.BusyServices;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.DraftTest;
@@ -155,7 +156,8 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
     public void apply(boolean despiteDangers, PrintWriter progress) throws IOException {
         var paths = active.paths();
         BusyServices.beforeUpdate(paths, ActiveConfig.PROGRAM, System.err).forEach(progress::println);
-        try (var ccsd = ActiveConfig.connect(paths)) {
+        try (var ccsd = ActiveConfig.connect(paths);
+                var _ = WaitReporter.atTerminal(() -> "the members are storing the new cluster.conf")) {
             var updated = ccsd.update(new CcsRequest.Update(next(), Login.ofCaller(), how, despiteDangers));
             progress.println("Version " + updated.to() + " of cluster.conf is in force.");
             updated.troubles().forEach(trouble -> progress.println("Warning: it is not on the disk of " + trouble));

@@ -121,7 +121,7 @@ public record Orders(Paths paths, ClusterConfig config) {
     /** Gives an order. */
     public void give(ServiceOrder order, PrintWriter progress) throws IOException {
         RgReply.Ended ended;
-        try {
+        try (var _ = WaitReporter.atTerminal(() -> "the members are carrying out the order")) {
             ended = new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
         } catch (RefusedException tooOld) {
             throw new IOException(tooOld.getMessage(), tooOld);

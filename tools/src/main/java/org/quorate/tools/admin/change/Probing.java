@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
 
@@ -78,7 +79,9 @@ public record Probing(Paths paths) {
     }
 
     private RgReply.Ended give(ServiceOrder order) {
-        try {
+        try (var _ = WaitReporter.atTerminal(() -> order instanceof ServiceOrder.Probe
+                ? "the members are looking for resources that were started by hand"
+                : "the members are checking their services")) {
             return new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
         } catch (RefusedException tooOld) {
             return new RgReply.Ended(ServiceResult.WARNING, 0, tooOld.getMessage());

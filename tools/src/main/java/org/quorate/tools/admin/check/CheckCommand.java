@@ -10,6 +10,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.whatif.WhatIfOptions;
 import org.quorate.tools.cli.Display;
+import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
@@ -83,7 +84,7 @@ public final class CheckCommand implements Callable<Integer> {
         if (!Files.notExists(socket) && !Files.isWritable(socket)) {
             throw new IOException("only root may test the fence devices; run it as root, or without --now");
         }
-        try {
+        try (var _ = WaitReporter.atTerminal(() -> "the members are testing the fence devices")) {
             return new InternalClient(socket, "quorate").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
                     .map(reply -> ((InternalReply.Untested) reply).why())
                     .orElse(Map.of(THIS_NODE, "its ccsd has ended"));

@@ -5,8 +5,10 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.quorate.tools.cli.WaitReporter;
 
 /** The steps of a task on several nodes. Each is printed before it runs, and the first that fails ends the task. */
 public final class NodeSteps {
@@ -77,9 +79,20 @@ public final class NodeSteps {
     public List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, UnaryOperator<String> scripts,
             String input) {
         var results = Relay.ofEnvironment().filter(_ -> !nodes.isEmpty())
-                .map(relay -> relay.run(nodes, scripts, input, limit)).orElseGet(() -> NodeShell.inParallel(nodes,
-                        node -> new NodeShell(node).run(scripts.apply(node), input, limit)));
+                .map(relay -> relay.run(nodes, scripts, input, limit)).orElseGet(() -> byShell(nodes, scripts, input));
         return IntStream.range(0, nodes.size()).mapToObj(at -> Map.entry(nodes.get(at), results.get(at))).toList();
+    }
+
+    private List<NodeShell.Result> byShell(List<String> nodes, UnaryOperator<String> scripts, String input) {
+        var busy = new CopyOnWriteArrayList<>(nodes);
+        try (var _ = WaitReporter.atTerminal(() -> busy.isEmpty() ? "" : "no result yet from "
+                + String.join(", ", busy))) {
+            return NodeShell.inParallel(nodes, node -> {
+                var result = new NodeShell(node).run(scripts.apply(node), input, limit);
+                busy.remove(node);
+                return result;
+            });
+        }
     }
 
     /** The same steps with more time, for scripts whose parts have time limits of their own. */
