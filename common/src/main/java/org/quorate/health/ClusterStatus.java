@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
 
 /**
  * The cluster as the daemons of one node see it. States and roles are text, so that luci can show those of a newer
@@ -156,5 +158,16 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
     /** A service's state for display, which is {@code unknown} unless its record holds. */
     public String stateOf(Service service) {
         return knows(service) ? service.state() : "unknown";
+    }
+
+    /** A service's state in the words of {@code quorate}, which tell an order to stop from a failure. */
+    public String wordFor(Service service) {
+        return isGivenUp(service) ? "given-up" : Wording.QUORATE.text(Phrase.state(stateOf(service)));
+    }
+
+    /** Whether a service has failed, and its recovery policy has disabled it. */
+    public boolean isGivenUp(Service service) {
+        return is(service, ServiceState.DISABLED) && evidence.findings().stream()
+                .anyMatch(one -> one.is(ProblemKind.SERVICE_GIVEN_UP) && one.subject().equals(service.name()));
     }
 }

@@ -94,7 +94,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var proofs = new ProofFindings(ofMembers());
         var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).all(),
                         orders.all(),
-                        orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes()).all(),
+                        orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes(), known).all(),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
                         config.stream().flatMap(file -> proofs.notices(file, known, instances)),

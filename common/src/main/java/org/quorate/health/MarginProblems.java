@@ -62,7 +62,8 @@ record MarginProblems(List<MemberProbes> probes, Optional<ClusterConfig> config,
         long seconds = Math.ceilDiv(ROOM * margin.longestMillis(), 1000);
         String setting = margin.limit().setting();
         return switch (margin.timed().kind()) {
-            case SILENCE -> problem.advised(Remedy.RAISE_TOKEN, Long.toString(seconds * 1000));
+            case SILENCE -> config.flatMap(file -> forSilence(problem, file, seconds))
+                    .orElseGet(() -> problem.advised(Remedy.RAISE_TOKEN, Long.toString(seconds * 1000)));
             case AGENT -> problem.advised(Remedy.RAISE_AGENT_TIMEOUT, Long.toString(seconds));
             case FENCE -> setting.isEmpty() ? problem
                     : problem.advised(Remedy.RAISE_FENCE_TIMEOUT, setting, Long.toString(seconds));
@@ -70,16 +71,25 @@ record MarginProblems(List<MemberProbes> probes, Optional<ClusterConfig> config,
         };
     }
 
-    /** The token timeout must outlast the replacement of a master, which takes longer with each cycle. */
+    /** A node that stands still misses its writes too, so a longer token alone would not save it from an eviction. */
+    private static Optional<HealthProblem> forSilence(HealthProblem problem, ClusterConfig file, long seconds) {
+        return QuorumDiskConfig.of(file).filter(disk -> disk.reactions().allowKill() || disk.reactions().reboot())
+                .filter(disk -> disk.timing().timeout().toSeconds() < seconds)
+                .flatMap(disk -> withTko(problem, Remedy.RAISE_TOKEN_AND_TKO, file, disk, seconds));
+    }
+
     private static Optional<HealthProblem> forDisk(HealthProblem problem, ClusterConfig file, long seconds) {
-        return QuorumDiskConfig.of(file).flatMap(disk -> {
-            if (disk.timing().timeout().toSeconds() >= seconds) {
-                return Optional.of(problem.advised(Remedy.RESTART_QDISKD));
-            }
-            int tko = (int) Math.ceilDiv(seconds, disk.timing().interval().toSeconds());
-            return file.root().child("quorumd").map(quorumd -> QuorumDiskConfig.Timing.withTko(quorumd, tko))
-                    .map(timing -> Math.max(file.totem().token().toMillis(), timing.failover().toMillis() + 1000))
-                    .map(token -> problem.advised(Remedy.RAISE_TKO, Integer.toString(tko), Long.toString(token)));
-        });
+        return QuorumDiskConfig.of(file).flatMap(disk -> disk.timing().timeout().toSeconds() >= seconds
+                ? Optional.of(problem.advised(Remedy.RESTART_QDISKD))
+                : withTko(problem, Remedy.RAISE_TKO, file, disk, seconds));
+    }
+
+    /** The token timeout must outlast the replacement of a master, which takes longer with each cycle. */
+    private static Optional<HealthProblem> withTko(HealthProblem problem, Remedy remedy, ClusterConfig file,
+            QuorumDiskConfig disk, long seconds) {
+        int tko = (int) Math.ceilDiv(seconds, disk.timing().interval().toSeconds());
+        return file.root().child("quorumd").map(quorumd -> QuorumDiskConfig.Timing.withTko(quorumd, tko))
+                .map(timing -> Math.max(file.totem().token().toMillis(), timing.failover().toMillis() + 1000))
+                .map(token -> problem.advised(remedy, Integer.toString(tko), Long.toString(token)));
     }
 }

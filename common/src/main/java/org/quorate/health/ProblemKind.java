@@ -150,6 +150,9 @@ public enum ProblemKind {
     PROBE_FAILED(Severity.WARNING, "It is not known whether {2} of {0} is active on {1}",
             "Make sure that it is not, repair its status check there, and run `quorate check --now`."
                     + Remedy.OVERRULING),
+    COPY_OF_STOPPED(Severity.WARNING, "{2} of {0} is active on {1}, while the service is stopped",
+            "That is harmless during work by hand, such as a restore. End it on {1} before you run `quorate service"
+                    + " start {0}`."),
     POSSIBLE_COPY(Severity.WARNING, "{2} of {0} seems to be active on {1}, which may not run the service",
             "It holds nothing up, but stop it on {1} if it is a copy." + Remedy.OVERRULING),
     FINDING_OVERRULED(Severity.WARNING, "The finding of {2} of {0} on {1} is overruled",
@@ -264,7 +267,7 @@ public enum ProblemKind {
             SERVICE_ABANDONED, CHECK_HANGS, INSTANCE_FAILED, NO_FIT_REPLICA, REPLICA_UNFIT, INSTANCE_IMPAIRED,
             RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
             NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
-            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT);
+            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT, COPY_OF_STOPPED);
 
     private final Severity severity;
     private final String title;

@@ -17,7 +17,7 @@ import org.quorate.wording.Prose;
  */
 public enum Remedy {
     AWAIT_DEPENDENCY("It starts by itself once {1} runs. Repair {1} first."),
-    ENABLE_DEPENDENCY("It needs {1}, which is disabled. Run `quorate service start {1}`, and it starts by itself.",
+    ENABLE_DEPENDENCY("It needs {1}, which is stopped. Run `quorate service start {1}`, and it starts by itself.",
             "service start {1}"),
     TRY_SWITCHOVER("{0} has not been the primary of {1} as it is defined now",
             "Only a switchover shows that its replica can take over. Run `quorate drill`.", ""),
@@ -45,6 +45,10 @@ public enum Remedy {
             + " stopped there and run `quorate service clear {0}`."),
     RAISE_TOKEN("A longer silence gets {0} fenced. Look for a backup, a snapshot or a network fault at that time, or"
             + " accept a slower failover with `quorate config set totem token={1}`.", "config set totem token={1}"),
+    RAISE_TOKEN_AND_TKO("A longer silence gets {0} fenced, and the quorum disk evicts a node that stands still even"
+            + " sooner. Look for a backup, a snapshot or a network fault at that time, or accept a slower failover: run"
+            + " `quorate config set quorumd tko={1} totem token={2}`, and restart the cluster software on one node"
+            + " after the other.", "config set quorumd tko={1} totem token={2}"),
     RAISE_TKO("A longer wait costs {0} those votes. Remove the cause, or accept a slower failover: run `quorate config"
             + " set quorumd tko={1} totem token={2}`, and restart the cluster software on one node after the other.",
             "config set quorumd tko={1} totem token={2}"),
@@ -170,10 +174,8 @@ public enum Remedy {
     }
 
     private static HealthProblem forDependent(HealthProblem down, String root, ClusterStatus view) {
-        boolean disabled = view.services().stream()
-                .anyMatch(one -> one.name().equals(root) && one.isRecordedAs(ServiceState.DISABLED))
-                && view.evidence().findings().stream().noneMatch(one -> one.subject().equals(root)
-                        && one.kind().equals(ProblemKind.SERVICE_GIVEN_UP.text()));
+        boolean disabled = view.services().stream().anyMatch(one -> one.name().equals(root)
+                        && view.is(one, ServiceState.DISABLED) && !view.isGivenUp(one));
         return down.advised(disabled ? ENABLE_DEPENDENCY : AWAIT_DEPENDENCY, ProblemKind.typed(root));
     }
 

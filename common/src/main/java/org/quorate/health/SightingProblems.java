@@ -5,21 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.wire.internal.Sighting;
 
 /**
  * The problems that probes and failed starts have shown.
  *
- * @param nodes by their ids
+ * @param nodes    by their ids
+ * @param services the services' records; none if they are not known
  */
-record SightingProblems(List<Sighting> sightings, Map<Integer, ClusterStatus.Node> nodes) {
+record SightingProblems(List<Sighting> sightings, Map<Integer, ClusterStatus.Node> nodes,
+        List<ClusterStatus.Service> services) {
     Stream<HealthProblem> all() {
         return sightings.stream().filter(seen -> nodes.containsKey(seen.node())).flatMap(seen ->
                 of(seen, nodes.get(seen.node())).map(problem -> problem.because(seen.details().orElse(""))
                         .since(Duration.ofSeconds(seen.since()).toMillis())));
     }
 
-    private static Stream<HealthProblem> of(Sighting seen, ClusterStatus.Node node) {
+    private Stream<HealthProblem> of(Sighting seen, ClusterStatus.Node node) {
         String service = seen.service().text();
         Function<ProblemKind, HealthProblem> problem = kind -> kind.ofService(service, node.name(), seen.name());
         return switch (seen.kind()) {
@@ -31,14 +34,23 @@ record SightingProblems(List<Sighting> sightings, Map<Integer, ClusterStatus.Nod
         };
     }
 
-    private static ProblemKind kindOf(Sighting seen) {
+    private ProblemKind kindOf(Sighting seen) {
         return switch (seen.credence()) {
-            case FULL, NAME_ONLY -> seen.kind().isStray() ? ProblemKind.STRAY_COPY : ProblemKind.PROBE_FAILED;
+            case FULL, NAME_ONLY -> !seen.kind().isStray() ? ProblemKind.PROBE_FAILED
+                    : isWorkByHand(seen) ? ProblemKind.COPY_OF_STOPPED : ProblemKind.STRAY_COPY;
             case OUT_OF_DOMAIN -> seen.kind().isStray() ? ProblemKind.POSSIBLE_COPY : ProblemKind.PROBE_FAILED;
             case DOUBTED -> ProblemKind.PROBE_DOUBTED;
             case NAMESAKE -> ProblemKind.NAMESAKE;
             case OVERRULED -> ProblemKind.FINDING_OVERRULED;
         };
+    }
+
+    /** Nothing starts a disabled service, so one node may have its resources. On two nodes they could destroy data. */
+    private boolean isWorkByHand(Sighting seen) {
+        return services.stream()
+                .anyMatch(one -> one.name().equals(seen.service().text()) && one.isRecordedAs(ServiceState.DISABLED))
+                && sightings.stream().noneMatch(other -> other.service().equals(seen.service())
+                        && other.node() != seen.node() && other.kind().isStray());
     }
 
     private static HealthProblem advised(HealthProblem problem, Sighting seen, ClusterStatus.Node node) {

@@ -248,6 +248,13 @@ class HealthTest {
     }
 
     @Test
+    void copiesOfAStoppedServiceOnTwoNodesAreCritical() {
+        assertThat(new Scene("n2 sees PART, n3 sees PART, web disabled").judged().problems())
+                .filteredOn(one -> one.weight() == Severity.CRITICAL).map(HealthProblem::kind)
+                .containsExactly("stray-copy", "stray-copy");
+    }
+
+    @Test
     void manualPageListsEveryKind() throws IOException {
         assertThat(Files.readString(Path.of("../docs/man/quorate.md")))
                 .contains(Stream.of(ProblemKind.values()).map(kind -> "`" + kind.text() + "`").toList());
@@ -259,6 +266,7 @@ class HealthTest {
         n2 sees WHOLE, no root            | critical | stray-copy              | adopts it there
         n2 sees UNKNOWN                   | warning  | probe-failed            | quorate check --now.
         n2 sees PART                      | critical | stray-copy              | quorate service overrule web n2
+        n2 sees PART, web disabled        | warning  | copy-of-stopped         | End it on n2 before
         n2 sees PART NAME_ONLY            | critical | stray-copy              | a start goes to n2
         n2 sees PART OUT_OF_DOMAIN        | warning  | possible-copy           | __no_probe_on="n2"
         n2 sees UNKNOWN NAME_ONLY         | warning  | probe-failed            | at the risk of two copies

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.margin.Limit;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
@@ -58,7 +60,24 @@ class MarginProblemsTest {
         assertThat(problem.cause()).isEqualTo("n2 was silent for 8 of 10 s on 2030-01-14 at 02:10; it came close on 3"
                 + " days, each time at about 02:00");
         assertThat(problem.seenBy()).isEqualTo("n3");
-        assertThat(problem.command()).containsExactly("config", "set", "totem", "token=16000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ""                                        | totem token=16000
+        <quorumd arbiter='a'/>                    | totem token=16000
+        <quorumd label='q'/>                      | quorumd tko=16 totem token=27000
+        <quorumd label='q' interval='2' tko='2'/> | quorumd tko=8 totem token=29000
+        <quorumd arbiter='a' allow_kill='1'/>     | quorumd tko=16 totem token=27000
+        """)
+    void aLongerTokenComesWithTheTkoOfADiskThatEvicts(String quorumd, String settings) {
+        String file = FILE.formatted(12_000, "").replaceFirst("<quorumd.*/>", quorumd);
+
+        assertThat(new MarginProblems(List.of(member("n1", silences(8000, "10T01:00"))),
+                Optional.of(ClusterConfig.despiteErrors(ClusterFile.parse(file.getBytes(UTF_8)).root().orElseThrow())),
+                () -> ZoneId.of("UTC")).all()).singleElement()
+                .satisfies(problem -> assertThat(problem.remedy()).contains("quorate config set " + settings))
+                .extracting(problem -> String.join(" ", problem.command())).isEqualTo("config set " + settings);
     }
 
     @ParameterizedTest

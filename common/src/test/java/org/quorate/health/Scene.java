@@ -154,9 +154,9 @@ final class Scene {
         return new ServiceFacts(replicas, pastFailures(), waits, List.of(),
                 after("hands off ").map(Integer::valueOf).toList(),
                 after("n2 reports ").flatMap(text -> ServiceFacts.Finding.allOf(WEB, 2, text)).toList(), orders(),
-                after("n2 sees ").map(text -> (text + " FULL").split(" ", -1)).map(words -> new Sighting(WEB, 2,
-                        Sighting.Kind.valueOf(words[0]), "service:web/fs:data", 1, 1, "")
-                        .as(Sighting.Credence.valueOf(words[1]))).toList(),
+                NAMES.stream().flatMap(node -> after(node + " sees ").map(text -> (text + " FULL").split(" ", -1))
+                        .map(words -> new Sighting(WEB, id(node), Sighting.Kind.valueOf(words[0]),
+                                "service:web/fs:data", 1, 1, "").as(Sighting.Credence.valueOf(words[1])))).toList(),
                 after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList(), List.of());
     }
 

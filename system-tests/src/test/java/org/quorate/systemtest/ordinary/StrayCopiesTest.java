@@ -112,7 +112,10 @@ class StrayCopiesTest extends OneCluster {
 
             assertThat(exits(1, "quorate service start files")).contains("fs:data is in use on node2");
             assertThat(nodesWhere(mounted)).containsExactly(2);
-            assertThat(exits(2, "quorate check --now -t 20")).contains("is active on node2", "/run/restore");
+            assertThat(exits(1, "quorate check --now -t 20"))
+                    .contains("is active on node2, while the service is stopped", "/run/restore");
+            assertThat(exits(0, "quorate status files; quorate service why files"))
+                    .containsPattern("files +stopped").containsPattern("State: +stopped").doesNotContain("disable");
 
             on(2, "umount /run/restore");
             exits(0, "quorate service start files node1");
