@@ -99,8 +99,8 @@ public final class EventText {
             case STARTING -> " is starting" + on;
             case STARTED -> " runs" + on;
             case STOPPING -> " is stopping" + on;
-            case STOPPED -> " is stopped" + (change.instance() ? on : "");
-            case DISABLED -> " is disabled" + (change.instance() ? on : "");
+            case STOPPED -> " has stopped" + (change.instance() ? on : "");
+            case DISABLED -> " stays stopped" + (change.instance() ? on : "");
             case FAILED -> " failed" + on;
             case START_FAILED -> " failed to start" + on;
             case STOP_FAILED -> " failed to stop" + on;
@@ -117,9 +117,9 @@ public final class EventText {
         String target = order.target();
         String nodes = subject.isEmpty() ? "all nodes" : subject;
         return switch (order.verb()) {
-            case ENABLE -> "enable " + subject + after(" on ", target);
-            case DISABLE -> "disable " + subject;
-            case STOP -> "stop " + subject;
+            case ENABLE -> "start " + subject + after(" on ", target);
+            case DISABLE -> "stop " + subject;
+            case STOP -> "stop " + subject + " for the time being";
             case RESTART -> "restart " + (target.isEmpty() ? "" : target + " of ") + subject;
             case RELOCATE -> "move " + subject + after(" to ", target);
             case MIGRATE -> "migrate " + subject + after(" to ", target);

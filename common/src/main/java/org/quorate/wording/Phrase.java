@@ -4,11 +4,13 @@ import java.util.EnumSet;
 import java.util.Map;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 
 /**
  * A state or a piece of advice inside a message. A daemon cannot know who will read a decision, so it writes a mark
  * with the phrase's name and subjects, and a {@link Wording} replaces that where the message leaves the daemon. Marks
- * travel between nodes, so the names must not change.
+ * travel between nodes, so the names must not change. An older node shows a phrase that it does not know by its name,
+ * so a new phrase is named after RHCS's words.
  */
 public enum Phrase {
     FROZEN("frozen", "paused"),
@@ -17,6 +19,14 @@ public enum Phrase {
     UNMANAGED("unmanaged", "paused"),
     IS_FROZEN(ServiceResult.FROZEN.text(), "Failure"),
     DRAINED("in maintenance", "drained"),
+    STOPPED("stopped", "down"),
+    DISABLED("disabled", "stopped"),
+    IT_IS_DISABLED("it is disabled", "an order keeps it stopped"),
+    IT_WAS_DISABLED("it was disabled", "an order keeps it stopped"),
+    DISABLED_OR_STOPPED("disabled or stopped", "stopped"),
+    ENABLED("enabled", "started"),
+    ENABLES("enables", "starts"),
+    DISABLE("disable", "stop"),
     ILLEGAL("illegal", "ruled out"),
 
     TO_START("enable", "start"),
@@ -78,9 +88,20 @@ public enum Phrase {
 
     /** The name of a request, as a mark if the wordings differ. */
     public static String verb(ServiceRequest request) {
-        var phrase = Map.of(ServiceRequest.ENABLE, TO_START, ServiceRequest.RELOCATE, TO_MOVE,
-                ServiceRequest.FREEZE, TO_PAUSE, ServiceRequest.UNFREEZE, TO_RESUME).get(request);
+        var phrase = Map.of(ServiceRequest.ENABLE, TO_START, ServiceRequest.DISABLE, DISABLE,
+                ServiceRequest.RELOCATE, TO_MOVE, ServiceRequest.FREEZE, TO_PAUSE, ServiceRequest.UNFREEZE, TO_RESUME)
+                .get(request);
         return phrase == null ? request.words() : phrase.mark();
+    }
+
+    /** The name of a service's state, as a mark if the wordings differ. */
+    public static String state(ServiceState state) {
+        return state(state.text());
+    }
+
+    /** The same for a state that has come as RHCS's word, perhaps from a later release. */
+    public static String state(String word) {
+        return word.equals(STOPPED.ofRhcs) ? STOPPED.mark() : word.equals(DISABLED.ofRhcs) ? DISABLED.mark() : word;
     }
 
     /** The same for a result. */

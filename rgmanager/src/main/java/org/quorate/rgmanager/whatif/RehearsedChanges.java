@@ -267,7 +267,8 @@ final class RehearsedChanges {
     private String whyDown(ServiceName service) {
         var end = after.get(service);
         if (end.isDisabled()) {
-            return before.get(service).isDisabled() ? "it stays disabled" : "it is disabled";
+            return before.get(service).isDisabled() ? "it stays " + Phrase.DISABLED.mark()
+                    : Phrase.IT_IS_DISABLED.mark();
         }
         String reason = end.obstacle().orElseThrow().marked();
         String detail = failures.detail(service, end);

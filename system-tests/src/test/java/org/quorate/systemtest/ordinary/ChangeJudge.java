@@ -48,7 +48,7 @@ record ChangeJudge(List<Workloads.Active> before, List<Workloads.Active> after, 
         } else if (preview.isEmpty()) {
             assertThat(left).as(service + " is untouched").isEqualTo(Workloads.of(service, before));
         } else if (preview.stream().anyMatch(one -> one.path("stranded").asBoolean())
-                || lines.contains("it is disabled")) {
+                || lines.contains("an order keeps it stopped")) {
             assertThat(left).as(service + " has stopped").isEmpty();
         }
     }

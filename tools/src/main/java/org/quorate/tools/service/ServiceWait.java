@@ -18,14 +18,14 @@ public final class ServiceWait {
                     "the resource managers are still exchanging service states";
             case ExplanationQuery.Why(var why) when why.waitsFor().isEmpty()
                     || Phrase.beginsWithOrder(why.waitsFor()) ->
-                    state(why);
+                    wording.text(state(why));
             case ExplanationQuery.Why(var why) -> wording.text(why.waitsFor());
         };
     }
 
     private static String state(Explanation why) {
         var record = why.record();
-        return record.name() + " is " + record.state().text() + why.nodes().stream()
+        return record.name() + " is " + Phrase.state(record.state()) + why.nodes().stream()
                 .filter(n -> n.id() == record.owner()).map(n -> " on " + n.name()).findFirst().orElse("");
     }
 }

@@ -34,12 +34,12 @@ public final class WhyText {
 
     /** All of it. */
     public String text(Wording wording) {
-        return text(wording, Optional.empty());
+        return text(wording, wording.text(Phrase.state(explanation.record().state())), Optional.empty());
     }
 
-    /** The whole explanation, with the service's last failure from the record of events. */
-    public String text(Wording wording, Optional<HistoryEvent> failure) {
-        state(explanation.record());
+    /** The whole explanation, with this word for the state, and the last failure from the record of events. */
+    public String text(Wording wording, String state, Optional<HistoryEvent> failure) {
+        state(explanation.record(), state);
         if (!explanation.waitsFor().isEmpty()) {
             line("Waits for:   %s", explanation.waitsFor());
         }
@@ -64,14 +64,14 @@ public final class WhyText {
         text.append(Printf.format(format, values).stripTrailing()).append('\n');
     }
 
-    private void state(ServiceRecord record) {
+    private void state(ServiceRecord record, String state) {
         line("Service:     %s", record.name());
         if (!explanation.ready()) {
             line("State:       unknown: %s", view.quorate() ? view.whyNotReady() : "the cluster is not quorate");
             view.waits().forEach(wait -> line("Waits for:   %s", wait));
             return;
         }
-        line("State:       %s%s", record.state().text(), record.partial() ? ", partially running" : "");
+        line("State:       %s%s", state, record.partial() ? ", partially running" : "");
         line("Owner:       %s", view.nameOf(record.owner()));
         line("Last owner:  %s", view.nameOf(record.lastOwner()));
         line("Since:       %s", record.transition() == 0 ? "cluster start" : times.ctime(record.transition()));
@@ -91,7 +91,8 @@ public final class WhyText {
         line("  autostart:        %s", yes(policy.autostart()));
         line("  exclusive:        %s", yes(policy.exclusive()));
         line("  depends on:       %s", policy.depend().isEmpty() ? "nothing"
-                : policy.depend() + " (" + policy.dependMode() + "), which is " + policy.dependState());
+                : policy.depend() + " (" + policy.dependMode() + "), which is "
+                        + wording.text(Phrase.state(policy.dependState())));
         line("  %-17s %s", wording.text(Phrase.FROZEN.mark() + ":"), yes(explanation.record().frozen()));
         line("  starts locked:    %s", yes(explanation.locked()));
     }

@@ -22,6 +22,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
+import org.quorate.wording.Phrase;
 
 /** The reports of one epoch, and what all members conclude from them. */
 public final class ReportExchange {
@@ -134,12 +135,12 @@ public final class ReportExchange {
                 continue;
             }
             if (records.isOver(written) && !record.is(FAILED)) {
-                lines.add(new Conclusion(record.name(), "stopped",
+                lines.add(new Conclusion(record.name(), Phrase.STOPPED.mark(),
                         "it ended when node " + record.owner() + " restarted"));
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));
             } else if (isOrphaned(record, isOff, decided) && !busy.contains(record.name())) {
-                lines.add(new Conclusion(record.name(), "stopped",
-                        "it was " + record.state().text() + " and no member was handling it"));
+                lines.add(new Conclusion(record.name(), Phrase.STOPPED.mark(),
+                        "it was " + Phrase.state(record.state()) + " and no member was handling it"));
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));
             }
         }
@@ -201,7 +202,8 @@ public final class ReportExchange {
         for (var written : records.all()) {
             var record = written.record();
             if (record.owner() == node && !running.contains(record.name())) {
-                lines.add(new Conclusion(record.name(), "stopped", "it does not run on node " + node
+                lines.add(new Conclusion(record.name(), Phrase.STOPPED.mark(),
+                        "it does not run on node " + node
                         + " any more"));
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));
             }

@@ -81,7 +81,7 @@ public final class Answers {
             } else if (!context.now().isBefore(starts.get(client).until())) {
                 starts.remove(client);
                 give(client, new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, record.name() + " is "
-                        + record.state().text() + "; see " + Phrase.WHY.mark(record.name())));
+                        + Phrase.state(record.state()) + "; see " + Phrase.WHY.mark(record.name())));
             }
         }
         for (long client : List.copyOf(held.keySet())) {

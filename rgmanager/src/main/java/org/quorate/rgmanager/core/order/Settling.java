@@ -28,6 +28,7 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.wording.Phrase;
 
 /**
  * The question whether the cluster has settled. Each manager judges its own work, and the {@link Target} of each
@@ -184,7 +185,7 @@ public final class Settling {
     private String words(ServiceName service) {
         var record = context.record(service);
         String waitsFor = new Explanations(context, service).waitsFor();
-        return service + " is " + record.state().text()
+        return service + " is " + Phrase.state(record.state())
                 + (record.holder() == 0 ? "" : " on " + context.nameOf(record.holder()))
                 + (waitsFor.isEmpty() ? "" : ", and waits for " + waitsFor);
     }

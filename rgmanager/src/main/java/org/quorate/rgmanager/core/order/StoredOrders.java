@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.TreeNode;
+import org.quorate.wording.Phrase;
 
 /**
  * Keeps the administrator's orders among the stored attributes, and brings the records into line with them after the
@@ -209,15 +210,15 @@ public final class StoredOrders {
         String enabled = OrderNames.enabled(service);
         if (says(enabled, false) && record.is(STOPPED)) {
             context.records().conclude(service, one -> one.in(DISABLED, wallSeconds));
-            restored.add("disabled");
+            restored.add(Phrase.DISABLED.mark());
         } else if (says(enabled, true) && (record.is(DISABLED) || record.is(STOPPED) && record.transition() == 0)) {
             context.records().conclude(service, one -> one.in(STOPPED, wallSeconds));
-            restored.add("enabled");
+            restored.add(Phrase.ENABLED.mark());
         }
         if (says(OrderNames.frozen(service), !record.frozen()) && record.is(STOPPED, STARTED, DISABLED)
                 && context.handsOffFor(service).isEmpty()) {
             context.records().conclude(service, one -> one.flagged(!record.frozen(), one.partial()));
-            restored.add(record.frozen() ? "unfrozen" : "frozen");
+            restored.add((record.frozen() ? Phrase.UNFROZEN : Phrase.FROZEN).mark());
         }
         return restored.stream().map(what -> new ReportExchange.Conclusion(service, what, "that is the last order"))
                 .toList();

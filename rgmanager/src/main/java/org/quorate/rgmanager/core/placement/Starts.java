@@ -186,6 +186,7 @@ final class Starts {
         if (dependency.isPresent()) {
             return "its dependency " + dependency.get() + " is running";
         }
-        return record.lastOwner() == 0 ? "it has not run yet" : "it is stopped, and nothing keeps it down";
+        return record.lastOwner() == 0 ? "it has not run yet"
+                : "it is " + Phrase.STOPPED.mark() + ", and nothing keeps it down";
     }
 }

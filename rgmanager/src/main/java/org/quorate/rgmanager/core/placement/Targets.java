@@ -73,7 +73,8 @@ public record Targets(ClusterState cluster, Tracks tracks) {
         var reasons = new RefusalReasons(service, cluster);
         return switch (cluster.presence(record.owner())) {
             case ONLINE -> !record.is(STARTED) || !cluster.online().contains(record.owner()) ? BUSY
-                    : isDisabled(service) && !record.frozen() ? new Stop(Stop.Cause.DISABLED, "it was disabled")
+                    : isDisabled(service) && !record.frozen()
+                        ? new Stop(Stop.Cause.DISABLED, Phrase.IT_WAS_DISABLED.mark())
                     : isPlaced(service) ? new Moves(this, service).target() : STAY;
             case SILENT -> new Wait(Reason.UNATTENDED, reasons.handsOff().map(why -> "an administrator: " + why)
                     .orElseGet(() -> reasons.away(record.owner())));
@@ -95,10 +96,11 @@ public record Targets(ClusterState cluster, Tracks tracks) {
         if (record.is(DISABLED)) {
             // Such a record is handed on from release 0.3.0, which disabled a service while it replaced it.
             return cluster.note(service).intent() == Intent.RUN && !cluster.isOnline(record.lastOwner())
-                    ? new Mark(STOPPED, "it was disabled only for a change of configuration") : STAY;
+                    ? new Mark(STOPPED, "it was " + Phrase.DISABLED.mark() + " only for a change of configuration")
+                    : STAY;
         }
         if (record.is(STOPPED) && isDisabled(service)) {
-            return new Mark(DISABLED, "it was disabled");
+            return new Mark(DISABLED, Phrase.IT_WAS_DISABLED.mark());
         }
         if (isNotAutomatic(service)) {
             return new Mark(DISABLED, "it was never started, and autostart is off");

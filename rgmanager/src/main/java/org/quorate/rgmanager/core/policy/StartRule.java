@@ -76,7 +76,7 @@ public record StartRule(ClusterState cluster, PlacementRules rules, ServiceName 
     public Optional<Obstacle> dependency() {
         return missingDependency().map(cluster::record).map(other -> new Obstacle(Kind.DEPENDENCY, "it depends on "
                 + other.name() + (other.is(STARTED) ? ", whose node has failed"
-                        : ", which is " + other.state().text())));
+                        : ", which is " + Phrase.state(other.state()))));
     }
 
     /** Whether all that the service depends on runs. */

@@ -30,7 +30,8 @@ record AdminRefusals(Instances instances) {
             case CONVALESCE -> disabled().or(this::notNow).or(() -> absent(ask.target()))
                     .or(() -> ask.target() == 0 && instances.primary() == 0
                             ? because(ServiceResult.INVALID, "name the instance with -m") : Optional.empty());
-            default -> because(ServiceResult.INVALID, request.words() + " does not apply to a service with instances");
+            default -> because(ServiceResult.INVALID,
+                    Phrase.verb(request) + " does not apply to a service with instances");
         };
     }
 

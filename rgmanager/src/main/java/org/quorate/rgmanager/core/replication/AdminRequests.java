@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DecisionKind;
+import org.quorate.wording.Phrase;
 
 /** The requests of clusvcadm for one service with instances, at its coordinator. One is carried out at a time. */
 final class AdminRequests {
@@ -140,7 +141,7 @@ final class AdminRequests {
                 failure -> end(request, failure.orElse(new Answer(ServiceResult.SUCCESS, 0, ""))));
         if (instances.head().is(DISABLED)) {
             // No plan and no write would say that an administrator has taken note of a failure.
-            new Decisions(context).tell(service, DecisionKind.DISABLE, "disable", ask.why());
+            new Decisions(context).tell(service, DecisionKind.DISABLE, Phrase.DISABLE.mark(), ask.why());
         }
         if (context.isOnline(instances.head().holder()) || instances.head().is(DISABLED)) {
             stop.run();

@@ -94,7 +94,7 @@ record Instances(CoreContext context, ServiceName service) {
     /** Why a node is to have no instance. */
     Optional<String> unwanted(int node) {
         if (!isWanted()) {
-            return Optional.of("the service is disabled");
+            return Optional.of("the service is " + Phrase.DISABLED.mark());
         }
         var rule = startRule(on(node));
         var obstacle = rule.againstNode(node);

@@ -27,6 +27,7 @@ import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.StartBlocker;
 import org.quorate.wire.internal.TypedDecision;
+import org.quorate.wording.Phrase;
 
 /** Why a service is where it is, for those who ask. */
 public final class Explanations {
@@ -105,7 +106,8 @@ public final class Explanations {
     private Optional<String> lacking() {
         return context.configuration().root(service).flatMap(TreeNode::lacking).filter(_ -> record.is(STOPPED))
                 .map(why -> "an administrator: " + why + " on " + context.nameOf(context.self())
-                        + "; install it and restart rgmanager there, or enable the service on a node that has it");
+                        + "; install it and restart rgmanager there, or " + Phrase.TO_START.mark()
+                        + " the service on a node that has it");
     }
 
     private Explanation.Node node(Suitability node) {

@@ -12,6 +12,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.wording.Phrase;
 
 /** The steps of a live migration. */
 final class Migrating {
@@ -82,7 +83,7 @@ final class Migrating {
         var reasons = context.reasons();
         if (!context.policy().migratable()) {
             return refuse(ServiceResult.INVALID, context.name() + " cannot migrate: that needs an agent with a migrate"
-                    + " action and no child resources; relocate it");
+                    + " action and no child resources; " + Phrase.TO_MOVE.mark() + " it");
         }
         if (!cluster.isConfigured(target)) {
             return refuse(ServiceResult.INVALID, "cluster.conf has no node " + target);

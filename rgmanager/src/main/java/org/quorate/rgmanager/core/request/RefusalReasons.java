@@ -43,12 +43,13 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     String disabled() {
-        return service + " is disabled; " + Phrase.START.mark(service) + " enables it";
+        return service + " is " + Phrase.DISABLED.mark() + "; " + Phrase.START.mark(service) + " "
+                + Phrase.ENABLES.mark() + " it";
     }
 
     /** What is being done with it, and where. */
     public String isSo(ServiceRecord record) {
-        return service + " is " + record.state().text()
+        return service + " is " + Phrase.state(record.state())
                 + (record.owner() == 0 ? "" : " on " + cluster.nameOf(record.owner()));
     }
 
@@ -91,7 +92,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     String cancelled() {
-        return service + " is being disabled or stopped, so no other member is tried";
+        return service + " is being " + Phrase.DISABLED_OR_STOPPED.mark() + ", so no other member is tried";
     }
 
     /** The agent here answered, but not whether it runs. */
@@ -161,7 +162,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         if (!rule.dependencyMet() && cluster.record(other).is(ServiceState.STARTED)) {
             return service + " depends on " + other + ", whose node has failed";
         }
-        return service + " depends on " + other + ", which is " + cluster.record(other).state().text()
+        return service + " depends on " + other + ", which is " + Phrase.state(cluster.record(other).state())
                 + "; " + Phrase.START.mark(other) + " first";
     }
 
@@ -194,8 +195,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     String vouchedFor(String why) {
-        return service + " is disabled on your word; its stop on " + cluster.nameOf(cluster.self())
-                + " has failed again" + because(why);
+        return service + " is " + Phrase.DISABLED.mark() + " on your word; its stop on "
+                + cluster.nameOf(cluster.self()) + " has failed again" + because(why);
     }
 
     private static String because(String why) {
@@ -204,8 +205,8 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     /** What is disabled could not be started here, and nobody else is asked. */
     String notPutElsewhere(List<String> refusals) {
-        return refusals.contains(disabled()) ? disabled() : nowhere(refusals) + "; a disabled service is not moved"
-                + " automatically, so choose a member " + Phrase.NODE_OPTION.mark();
+        return refusals.contains(disabled()) ? disabled() : nowhere(refusals) + "; a " + Phrase.DISABLED.mark()
+                + " service is not moved automatically, so choose a member " + Phrase.NODE_OPTION.mark();
     }
 
     /** Two things that went wrong one after the other. */

@@ -147,7 +147,7 @@ public final class RequestPlans {
     private RequestStep freeze(ServiceContext context, boolean frozen) {
         var between = Answer.because(ServiceResult.TRY_AGAIN, context.reasons().isSo(context.record())
                 + "; it can be " + Phrase.FROZEN.mark() + " and " + Phrase.UNFROZEN.mark()
-                + " when it is stopped, started or disabled");
+                + " when it is " + Phrase.STOPPED.mark() + ", started or " + Phrase.DISABLED.mark());
         if (!context.record().is(STOPPED, STARTED, DISABLED)) {
             return between;
         }

@@ -21,6 +21,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.wording.Phrase;
 
 /** The steps that stop a service. */
 final class Stopping {
@@ -141,7 +142,7 @@ final class Stopping {
         if (again) {
             Supplier<RequestStep> disabled = () -> context.stopEnded(DISABLED, () -> new RequestStep.Alert(
                     "Marking " + context.name() + " as 'disabled', but some resources may still be allocated!",
-                    context.name() + " is disabled though its agents could not stop it",
+                    context.name() + " is " + Phrase.DISABLED.mark() + " though its agents could not stop it",
                     () -> then.apply(Answer.because(ServiceResult.WARNING,
                             vouched ? context.reasons().vouchedFor(stopped.why()) : failed.why()))));
             return new RequestStep.Because(failed.why(), vouched ? () -> new RequestStep.Vacated(disabled) : disabled);

@@ -114,8 +114,8 @@ public final class Decisions {
             case STOPPING -> before.is(STARTED, STARTING, MIGRATING) && asked != ServiceRequest.DISABLE
                     ? Optional.of("stop" + here) : Optional.empty();
             case RECOVERABLE -> Optional.of("stop" + here + " to recover");
-            case STOPPED -> before.is(STOPPING, STOPPED) ? Optional.empty() : Optional.of("stopped");
-            case DISABLED -> before.is(DISABLED) ? Optional.empty() : Optional.of("disable");
+            case STOPPED -> before.is(STOPPING, STOPPED) ? Optional.empty() : Optional.of(Phrase.STOPPED.mark());
+            case DISABLED -> before.is(DISABLED) ? Optional.empty() : Optional.of(Phrase.DISABLE.mark());
             case FAILED -> before.is(FAILED) ? Optional.empty() : Optional.of("failed");
             case RECOVERING, MIGRATING, CHECKING, UNINITIALIZED -> Optional.empty();
         };

@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.wording.Phrase;
 
 /**
  * The interpreter of {@link RequestStep}s for one service. It takes steps until one has to wait, and resumes when the
@@ -250,7 +251,8 @@ final class StepRunner {
             return Optional.of(write.otherwise().get());
         }
         if (record().is(DISABLED) && changed.get().is(STARTING) && !enables) {
-            return Optional.of(new Answer(ServiceResult.INVALID, 0, service + " was disabled meanwhile"));
+            return Optional.of(new Answer(ServiceResult.INVALID, 0,
+                    service + " was " + Phrase.DISABLED.mark() + " meanwhile"));
         }
         long version = context.records().version(service) + 1;
         waitFor(new WaitCondition.Written(write, changed.get(), version));

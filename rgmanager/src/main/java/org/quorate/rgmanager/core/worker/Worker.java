@@ -24,6 +24,7 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.wording.Phrase;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
@@ -216,7 +217,7 @@ public final class Worker {
             return;
         }
         queue.add(job).forEach(j -> endings.ended(service, j, new Answer(ServiceResult.ABORTED, 0,
-                job.request().words() + " of " + service + " goes first: " + job.why())));
+                Phrase.verb(job.request()) + " of " + service + " goes first: " + job.why())));
         if (job.endsCheck()) {
             checks.endSoon();
         }
@@ -241,7 +242,8 @@ public final class Worker {
         if (context.reconfiguring(service)) {
             return here + " is applying a new configuration; try again when that is over";
         }
-        return queue.current().map(j -> j.request().words() + " of " + service + " is being carried out on " + here
+        return queue.current().map(j -> Phrase.verb(j.request()) + " of " + service
+                + " is being carried out on " + here
                 + " (" + j.why() + "); try again when that is over").orElse(
                         "rgmanager on " + here + " is shutting down");
     }

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.event.EventKinds;
 import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
@@ -17,6 +19,7 @@ import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.Settings;
 import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.service.ClustatFilter;
@@ -26,6 +29,7 @@ import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.Seconds;
 import org.quorate.tools.service.WhyText;
 import org.quorate.whatif.Plan;
+import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -228,9 +232,21 @@ public final class ServiceCommand {
                 Optional.of(explanation)).documentWith(JsonText.object("lastFailure", failure.map(one ->
                         JsonText.object("atMs", one.atMillis(), "values", EventKinds.valuesOf(one.event())))
                         .orElse(null)))
-                : new WhyText(view, explanation, ClockText.local()).text(Wording.QUORATE, failure));
+                : new WhyText(view, explanation, ClockText.local())
+                        .text(Wording.QUORATE, wordFor(explanation.record(), paths), failure));
         out.flush();
         return 0;
+    }
+
+    /** The record of a service that was given up is that of a stopped one; only the status tells them apart. */
+    private static String wordFor(ServiceRecord record, Paths paths) {
+        String word = Wording.QUORATE.text(Phrase.state(record.state()));
+        if (!record.is(ServiceState.DISABLED)) {
+            return word;
+        }
+        var status = HealthReport.ofPresent(paths, HistoryReader.LIMIT, System.currentTimeMillis()).status();
+        return status.services().stream().filter(one -> one.name().equals(record.name().text()))
+                .filter(status::isGivenUp).findFirst().map(status::wordFor).orElse(word);
     }
 
     /** The names by which these commands know the resources of a service; none if there is no such service. */

@@ -49,8 +49,7 @@ public final class ServiceOrders {
     }
 
     private boolean isGivenUp() {
-        return status.evidence().findings().stream()
-                .anyMatch(one -> one.is(ProblemKind.SERVICE_GIVEN_UP) && one.subject().equals(name.text()));
+        return record().filter(status::isGivenUp).isPresent();
     }
 
     PlannedChange start(Optional<String> node) throws IOException {
@@ -71,7 +70,7 @@ public final class ServiceOrders {
         return new PlannedChange(runs ? effectOf(step).meaningToStop(name.text()::equals) : Effect.NONE, runs,
                 runs, progress -> {
                     orders.take(step, progress);
-                    progress.println(name + " is stopped, and stays disabled until 'quorate service start'.");
+                    progress.println(name + " is stopped, and stays so until 'quorate service start'.");
                 }, Optional.of(new PlannedChange.Undo(List.of("service", "start", Names.shortName(name.text())),
                         paths -> anew(paths).start(Optional.empty()), false)));
     }
@@ -148,9 +147,8 @@ public final class ServiceOrders {
         if (!in.knows(service)) {
             return service.name() + " was last" + where + ", which has failed";
         }
-        return service.name() + (service.isRecordedAs(ServiceState.STARTED) ? " runs" + where
-                : service.isRecordedAs(ServiceState.DISABLED) ? " is stopped"
-                : service.isRecordedAs(ServiceState.STOPPED) ? " is down" : " is " + service.state() + where);
+        return service.name() + (service.isRecordedAs(ServiceState.STARTED) ? " runs" : " is " + in.wordFor(service))
+                + where;
     }
 
     /** The orders to this service, by the state that the cluster has by then. */
@@ -268,7 +266,8 @@ public final class ServiceOrders {
         var change = active.planned(List.of(step(Plan.Action.OVERRULE, Optional.of(node))));
         var findings = status.evidence().findings().stream().filter(one -> one.subject().equals(name.text())
                 && one.is(ProblemKind.STRAY_COPY, ProblemKind.POSSIBLE_COPY, ProblemKind.PROBE_FAILED,
-                        ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED) && one.node().equals(node));
+                        ProblemKind.NAMESAKE, ProblemKind.PROBE_DOUBTED, ProblemKind.COPY_OF_STOPPED)
+                && one.node().equals(node));
         return change.with(findings.map(one -> Effect.NONE.noting("This finding will not count, until it ends: "
                         + one.title() + (one.cause().isEmpty() ? "." : " (" + one.cause() + ")."))
                 .noting("If it is a copy, " + name + " can run twice, and its data can be destroyed."))

@@ -24,7 +24,7 @@ import org.quorate.wording.Prose;
  */
 final class StatusScreen {
     private static final List<String> GOOD = List.of("member", "started", "primary", "replica", "promoted");
-    private static final List<String> BAD = List.of("lost", "failed", "stopped", "unknown", "given-up");
+    private static final List<String> BAD = List.of("lost", "failed", "down", "unknown", "given-up");
 
     private final Snapshot snapshot;
     private final HealthReport report;
@@ -92,7 +92,7 @@ final class StatusScreen {
 
     private String place(ClusterStatus.Service service) {
         return ProblemKind.typed(service.name())
-                + (status.is(service, ServiceState.STARTED) ? " runs" : " is " + status.stateOf(service))
+                + (status.is(service, ServiceState.STARTED) ? " runs" : " is " + status.wordFor(service))
                 + (service.owner().isEmpty() ? "" : " on " + service.owner())
                 + (service.sinceMs() > 0 ? " (since " + time.apply(service.sinceMs()) + ")" : "");
     }
@@ -100,11 +100,12 @@ final class StatusScreen {
     /** A service that is stopped by an order is not missing. */
     private String counts() {
         long members = status.nodes().stream().filter(ClusterStatus.Node::member).count();
-        long disabled = count(ServiceState.DISABLED);
+        long stopped = status.services().stream()
+                .filter(one -> status.is(one, ServiceState.DISABLED) && !status.isGivenUp(one)).count();
         String services = !status.servicesKnown() ? "services unknown" : status.services().isEmpty() ? "no services"
-                : count(ServiceState.STARTED) + " of " + (status.services().size() - disabled) + " services";
+                : count(ServiceState.STARTED) + " of " + (status.services().size() - stopped) + " services";
         return members + " of " + status.nodes().size() + " nodes, " + services
-                + (disabled > 0 ? ", " + disabled + " disabled" : "");
+                + (stopped > 0 ? ", " + stopped + " stopped" : "");
     }
 
     private long count(ServiceState state) {

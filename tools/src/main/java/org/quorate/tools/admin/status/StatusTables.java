@@ -63,7 +63,7 @@ record StatusTables(ClusterStatus status, Health health, ProblemIndex index) {
         boolean fencing = !service.frozen()
                 && index.about(service.owner()).anyMatch(one -> one.is(ProblemKind.NODE_LOST));
         // A service that has failed to stop has no owner, and may still run on its last one.
-        return List.of(Names.shortName(service.name()), status.stateOf(service),
+        return List.of(Names.shortName(service.name()), status.wordFor(service),
                 status.is(service, ServiceState.FAILED) ? service.lastOwner() : service.owner(),
                 notes(index.isSilent(service.owner()) ? "no answer from its node" : "",
                         fencing ? "waits for the fencing" : "",

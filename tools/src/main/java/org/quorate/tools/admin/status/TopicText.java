@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.wording.Prose;
@@ -30,7 +31,16 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
         if (topic.alike().size() > 1) {
             remarks.add("also: " + some(topic.labels().subList(1, topic.alike().size())));
         }
-        return first.title() + (remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")");
+        return titleOf(first) + (remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")");
+    }
+
+    /** These two titles have RHCS's word for a state, since monitoring reads them. */
+    private static String titleOf(HealthProblem problem) {
+        String service = ProblemKind.typed(problem.subject());
+        if (problem.is(ProblemKind.SERVICE_BUSY) && problem.names().getLast().equals(ServiceState.STOPPED.text())) {
+            return service + " is about to start";
+        }
+        return problem.is(ProblemKind.SERVICE_GIVEN_UP) ? service + " failed, and was given up" : problem.title();
     }
 
     /** The paragraphs below the title: the causes, then what to do. */

@@ -115,7 +115,7 @@ public record PredictionReport(Prediction prediction) {
             case STOPS -> to.isEmpty() ? "goes down" : "goes down, or runs on " + to;
             case WAITS -> "waits";
             case DOWN -> "is not recovered";
-            case DISABLED -> "is disabled";
+            case DISABLED -> "stays stopped";
             case UNKNOWN -> "is unknown" + (to.isEmpty() ? "" : "; the built-in rules choose " + to);
         };
     }

@@ -38,7 +38,7 @@ class StatusScreenTest {
                 .instance(new ClusterStatus.Instance("service:db", "n2", "replica", "10", ""));
 
         assertThat(scene.text()).isEqualTo("""
-                OK: 3 of 3 nodes, 1 of 1 services, 1 disabled
+                OK: 3 of 3 nodes, 1 of 1 services, 1 stopped
 
                 Cluster shop is quorate with 3 of 3 votes, at version 7 of cluster.conf.
 
@@ -47,12 +47,23 @@ class StatusScreenTest {
                 n2    member
                 n3    member
 
-                Service  State     Node  Notes
-                db       started   n1
-                         primary   n1    alone [2J
-                         replica   n2    score 10
-                old      disabled
+                Service  State    Node  Notes
+                db       started  n1
+                         primary  n1    alone [2J
+                         replica  n2    score 10
+                old      stopped
                 """);
+    }
+
+    @Test
+    void eachReasonWhyAServiceDoesNotRunHasItsOwnWord() {
+        scene.service("ordered", "disabled", "").service("broken", "disabled", "").service("lacking", "stopped", "")
+                .finding(ProblemKind.SERVICE_GIVEN_UP.ofService("service:broken"));
+
+        assertThat(scene.text()).containsPattern("ordered +stopped\nbroken +given-up\nlacking +down\n")
+                .contains("broken failed, and was given up").doesNotContain("disabled");
+        assertThat(scene.snapshot().json()).containsIgnoringWhitespaces("\"state\": \"disabled\"")
+                .doesNotContain("\"state\": \"given-up\"", "\"state\": \"down\"");
     }
 
     @Test
@@ -149,7 +160,7 @@ class StatusScreenTest {
                 n < 500 ? "" : "n3").cause("service:s" + n, "error " + n));
         scene.node("n3", "lost");
 
-        assertThat(scene.text()).contains("critical: s0 is down (also: s1, s2, s3 and 496 more)", "497 more  stopped",
+        assertThat(scene.text()).contains("critical: s0 is down (also: s1, s2, s3 and 496 more)", "497 more  down",
                 "497 more  unknown  n3", "Cause for s2: error 2", "quorate service start s0", "quorate status --all");
         assertThat(scene.text().lines()).hasSizeLessThan(40);
     }
@@ -164,7 +175,7 @@ class StatusScreenTest {
 
         assertThat(wrapped.lines()).allMatch(line -> DisplayWidth.of(line) <= columns);
         assertThat(wrapped).contains("quorate service start '订单 db'", "quorate start n3",
-                "订单 db  stopped\nweb      started").isEqualToIgnoringWhitespace(scene.text(Display.PLAIN));
+                "订单 db  down\nweb      started").isEqualToIgnoringWhitespace(scene.text(Display.PLAIN));
         assertThat(scene.text(new Display(columns, true))).contains("\033[31mCRITICAL\033[0m", "\033[32mstarted\033[0m")
                 .satisfies(text -> assertThat(text.replaceAll("\033\\[\\d+m", "")).isEqualTo(wrapped));
     }
