@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.Additions;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
+import org.quorate.agents.NotifyPrograms;
 import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
@@ -73,8 +74,8 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
         var asked = agents.ofDraft(active.root(), draft.root(), AGENTS_LIMIT);
         var survey = EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT);
         // The draft comes first, so that a late answer of the name server cannot make an old mistake look new.
-        var found = faults(inspect(draft, survey).and(asked.draft().found())).toList();
-        var known = faults(inspect(active, survey).and(asked.active().found())).collect(Collectors.toSet());
+        var found = faults(draft, inspect(draft, survey).and(asked.draft().found())).toList();
+        var known = faults(active, inspect(active, survey).and(asked.active().found())).collect(Collectors.toSet());
         return new DraftTest(node, found.stream().map(one -> new DraftTest.Fault(one.service(), one.line(),
                 one.blocksStart(), !known.contains(one), one.essential())).toList(), asked.draft().untested(),
                 List.of(), asked.remarks());
@@ -84,7 +85,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
         return Inspection.of(config, node, paths, programs).and(Inspection.ofEssentials(config, survey));
     }
 
-    private Stream<DraftTest.Fault> faults(Inspection found) {
+    private Stream<DraftTest.Fault> faults(ClusterConfig config, Inspection found) {
         return Stream.of(
                 found.lacks().stream().map(one -> fault(one.service(), node + " has no " + one.what(), true)),
                 found.obstacles().stream().map(one -> fault(one.service(), "on " + node + ", " + one.why(), true)),
@@ -93,6 +94,8 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 // Without the service, so that renaming it does not make the mistake new.
                 found.essentials().stream().map(one -> new DraftTest.Fault("", "on " + node + ", " + one.what(), false,
                         false, true)),
+                new NotifyPrograms(paths.root()).missing(config.root()).stream()
+                        .map(what -> fault("", node + " has no " + what, false)),
                 found.fencing().stream().map(one -> fault("", one.why(), false))).flatMap(some -> some).distinct();
     }
 

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.quorate.agents.NotifyPrograms;
 import org.quorate.rgmanager.agent.OutputExcerpt;
 import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.Recipient;
@@ -30,10 +30,9 @@ public final class Notifier implements Closeable {
     private static final int MOST = 100;
     private static final Duration IDLE = Duration.ofSeconds(10);
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    private static final List<String> SENDMAIL = List.of("/usr/sbin/sendmail", "/usr/lib/sendmail");
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
-    private final Path root;
+    private final NotifyPrograms programs;
     private final Map<Recipient, ThreadPoolExecutor> threads = new ConcurrentHashMap<>();
 
     /**
@@ -42,7 +41,7 @@ public final class Notifier implements Closeable {
      * @param root below which sendmail is looked for
      */
     public Notifier(Path root) {
-        this.root = root;
+        programs = new NotifyPrograms(root);
     }
 
     /** Tells, some time. */
@@ -72,20 +71,15 @@ public final class Notifier implements Closeable {
     private void tell(Recipient recipient, Map<String, String> variables) {
         recipient.program().ifPresent(program -> run(List.of(program), variables, "", recipient.limit()));
         recipient.mail().ifPresent(mail -> {
-            var sendmail = sendmail();
+            var sendmail = programs.sendmail().map(Path::toString);
             if (sendmail.isPresent()) {
                 // By -t the addresses are text as well, and no option.
                 run(List.of(sendmail.get(), "-i", "-t"), Map.of(), EventMail.of(mail, variables), recipient.limit());
             } else {
                 LOG.warn("cannot send mail to {}: {} does not exist; install a mail transfer agent, or use the program"
-                        + " attribute of <notify>: {}", mail, SENDMAIL.getFirst(), variables.get("event_text"));
+                        + " attribute of <notify>: {}", mail, NotifyPrograms.SENDMAIL, variables.get("event_text"));
             }
         });
-    }
-
-    private Optional<String> sendmail() {
-        return SENDMAIL.stream().map(path -> root.resolve(path.substring(1))).filter(Files::isExecutable)
-                .map(Path::toString).findFirst();
     }
 
     private static void run(List<String> words, Map<String, String> variables, String input, Duration limit) {

@@ -78,7 +78,7 @@ public final class ConfigCommand {
         return new EditSession(ActiveConfig.read(Paths.ofSystem()), options).run();
     }
 
-    @Command(name = "set", description = "Change settings of totem, quorumd, fence_daemon or a fencedevice:NAME.",
+    @Command(name = "set", description = "Change totem, quorumd, fence_daemon, notify or a fencedevice:NAME.",
             footer = "%nExample: quorate config set totem token=16000")
     int set(@Mixin ChangeOptions options, @Parameters(arity = "1..*", paramLabel = "SECTION|KEY=VALUE",
             description = "Each section is followed by its settings. An empty value removes one.") List<String> words)

@@ -3,6 +3,7 @@ package org.quorate.tools.admin.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.config.xml.Element;
 import org.quorate.tools.admin.change.Draft;
 import org.quorate.tools.admin.change.Settings;
@@ -11,7 +12,8 @@ import org.quorate.tools.admin.change.WrongInput;
 /** One {@code SECTION KEY=VALUE...} of {@code quorate config set}. */
 record SectionWords(String section, Map<String, String> settings) {
     private static final String DEVICE = "fencedevice:";
-    private static final List<String> SECTIONS = List.of("totem", "quorumd", "fence_daemon");
+    private static final String NOTIFY = "notify";
+    private static final List<String> SECTIONS = List.of("totem", "quorumd", "fence_daemon", NOTIFY);
     private static final String KNOWN = "give " + String.join(", ", SECTIONS) + " or " + DEVICE
             + "NAME; 'quorate config edit' changes the others";
 
@@ -38,17 +40,33 @@ record SectionWords(String section, Map<String, String> settings) {
     /** An empty value removes a setting. */
     Draft edit(Draft draft) throws WrongInput {
         boolean adds = !section.startsWith(DEVICE) && settings.values().stream().anyMatch(value -> !value.isEmpty());
-        return (adds ? draft.withSection(section) : draft).edited((edit, _) -> {
-            var elements = section.startsWith(DEVICE) ? List.of(device(edit.root()))
-                    : edit.root().child(section).stream().toList();
-            elements.forEach(element -> settings.forEach((key, value) -> {
-                if (value.isEmpty()) {
-                    edit.remove(element, key);
-                } else {
-                    edit.set(element, key, value);
-                }
-            }));
-        });
+        String[] path = section.equals(NOTIFY) ? new String[] {"rm", NOTIFY} : new String[] {section};
+        var changed = (adds ? draft.withSection(path) : draft).edited((edit, _) -> element(edit.root())
+                .ifPresent(element -> settings.forEach((key, value) -> {
+                    if (value.isEmpty()) {
+                        edit.remove(element, key);
+                    } else {
+                        edit.set(element, key, value);
+                    }
+                })));
+        // The validator warns of a notify without a recipient.
+        return changed.edited((edit, _) -> element(edit.root())
+                .filter(one -> section.equals(NOTIFY) && one.attributes().isEmpty()).ifPresent(edit::remove));
+    }
+
+    private Optional<Element> element(Element cluster) throws WrongInput {
+        if (section.startsWith(DEVICE)) {
+            return Optional.of(device(cluster));
+        }
+        return section.equals(NOTIFY) ? onlyNotify(cluster) : cluster.child(section);
+    }
+
+    private static Optional<Element> onlyNotify(Element cluster) throws WrongInput {
+        var all = cluster.children("rm").flatMap(rm -> rm.children(NOTIFY)).toList();
+        if (all.size() > 1) {
+            throw new WrongInput("cluster.conf has several notify elements; change them with 'quorate config edit'");
+        }
+        return all.stream().findFirst();
     }
 
     private Element device(Element cluster) throws WrongInput {

@@ -2,8 +2,10 @@ package org.quorate.tools.admin.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.tools.admin.change.Draft;
@@ -16,6 +18,9 @@ class SectionWordsTest {
         quorumd tko=8 totem token=15000   | <quorumd label="q" tko="8"/>
         quorumd tko= totem token=         | <quorumd label="q"/><fencedevices>
         fencedevice:pdu power_timeout=90  | <fencedevice name="pdu" power_timeout="90"/>
+        notify mail=root                  | <notify mail="root"/>
+        notify mail=a notify class=node   | <notify mail="a" class="node"/>
+        notify mail=root notify mail=     | </rm>
         fencedevice:pud power_timeout=90  | did you mean "pdu"?
         passwd=secret                     | the first word must be a section
         rm disabled=1                     | 'quorate config edit' changes the others
@@ -34,6 +39,14 @@ class SectionWordsTest {
         } catch (WrongInput wrong) {
             result = wrong.getMessage();
         }
-        assertThat(result).contains(expected).doesNotContain("secret", "<totem/>");
+        assertThat(result).contains(expected).doesNotContain("secret", "<totem/>", "<notify/>");
+    }
+
+    @Test
+    void doesNotChooseAmongSeveralRecipients() throws WrongInput {
+        var draft = new Draft("<cluster><rm><notify mail='a'/><notify mail='b'/></rm></cluster>".getBytes(UTF_8));
+        var words = SectionWords.parse(List.of("notify", "mail=c")).getFirst();
+
+        assertThatThrownBy(() -> words.edit(draft)).isInstanceOf(WrongInput.class).hasMessageContaining("several");
     }
 }
