@@ -64,6 +64,7 @@ nav:
       - events.md
       - locks.md
       - ansible.md
+      - metrics.md
       - http-api.md
       - clustat-json.md
       - Other commands:
@@ -111,6 +112,10 @@ nav:
           - probes.md
           - watchdog.md
           - packages.md
+          - access.md
+          - sizes.md
+          - rare-cases.md
+          - older-releases.md
           - ordinary-trouble.md
           - tested.md
           - rhcs-edge-cases.md

@@ -41,7 +41,7 @@ public final class SchemaManual {
     private static final String TAIL = """
             .SH LIMITS
             Sizes and encodings are listed in
-            .IR /usr/share/doc/quorate/limits.md .
+            .IR /usr/share/doc/quorate/sizes.md .
             .SH EXAMPLES
             .nf
             <cluster name="web" config_version="1">

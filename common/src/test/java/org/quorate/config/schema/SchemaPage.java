@@ -12,7 +12,7 @@ public final class SchemaPage {
 
             `/etc/cluster/cluster.conf`, the same on every node: XML 1.0, one root element `cluster`, all data in
             attributes, in the format of RHEL 4 to 6. Change it with `quorate config edit`. Examples are in
-            `/usr/share/doc/quorate/examples`, and sizes and encodings in [Limits](limits.md). This page comes from the
+            `/usr/share/doc/quorate/examples`, and the limits in [Sizes](sizes.md). This page comes from the
             schema of `ccs_config_validate`.
 
             A changed attribute takes effect *at once* when a newer version is activated, by a *resource restart* that

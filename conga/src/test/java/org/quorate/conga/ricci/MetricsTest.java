@@ -74,7 +74,7 @@ class MetricsTest {
     @Test
     void guideAndAlertRulesNameTheseMetrics() throws IOException {
         var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP)), Margins.NONE));
-        assertThat(names(Files.readString(Path.of("../docs/monitoring.md")))).isEqualTo(names);
+        assertThat(names(Files.readString(Path.of("../docs/metrics.md")))).isEqualTo(names);
         assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
         assertThat(names(Files.readString(Path.of("../docs/grafana.json")))).isSubsetOf(names);
     }

@@ -28,6 +28,9 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("nightly")
 @Tag("part-guide")
 class GettingStartedTest {
+    private static final Set<String> TYPED_BY_RESTORE_TEST =
+            Set.of("Change timeouts", "Change a node's IP address", "Destroy a cluster");
+
     @TempDir
     private Path folder;
     private Machines machines;
@@ -72,7 +75,8 @@ class GettingStartedTest {
 
         var tasks = Page.of("administration.md");
         var rename = tasks.section("Rename a node");
-        reader.follow(tasks.commands().stream().filter(command -> !rename.contains(command)).toList());
+        reader.follow(tasks.commands().stream().filter(command -> !rename.contains(command)
+                && !TYPED_BY_RESTORE_TEST.contains(command.heading())).toList());
         reportHasAllNodesAndNoSecrets();
         pausedNodeIsNotRemoved();
         reader.follow(rename);

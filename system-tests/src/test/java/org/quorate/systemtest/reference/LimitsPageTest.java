@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.systemtest.kit.Build;
 
-/** The numbers of docs/limits.md against those that the product enforces. */
+/** The numbers of docs/sizes.md against those that the product enforces. */
 class LimitsPageTest {
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -50,7 +50,7 @@ class LimitsPageTest {
     }
 
     private static Optional<Long> cell(String heading, String row, int column) throws IOException {
-        return Files.readAllLines(Build.HOME.resolve("docs/limits.md")).stream()
+        return Files.readAllLines(Build.HOME.resolve("docs/sizes.md")).stream()
                 .dropWhile(line -> !line.equals(heading)).filter(line -> line.startsWith("|") && line.contains(row))
                 .findFirst().map(line -> amount(line.split("\\|")[column]));
     }
