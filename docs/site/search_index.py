@@ -1,29 +1,28 @@
-"""A hook of MkDocs that makes the search lead to the users' pages first."""
+"""A hook of MkDocs that makes the search find sections by the words that people use."""
 
 import json
 import re
 from pathlib import Path
 
-FOUND_BY_TITLE_ONLY = ("CHANGELOG.",)
+# These pages have nearly every word, and the answer to none.
+FOUND_BY_TITLE_ONLY = ("index.", "CHANGELOG.")
 
 
-def words_by_location(overview: str) -> dict[str, str]:
-    """What people look for, by the first link in its row of the overview's first table."""
-    table = overview.split("| If you are looking for |")[1].split("\n\n")[0]
-    rows = re.findall(r"^\| ([^|:]+)[^|]*\| .*?\]\((.+?)\)", table, re.MULTILINE)
-    return {link.replace(".md", ".html"): words.strip() for words, link in rows}
+def titles_by_location(overview: str) -> dict[str, str]:
+    """The texts of the links under the overview's common questions, by their targets."""
+    links = re.findall(r"\[(.+?)\]\((.+?)\)", overview.split("\n## Common questions\n")[1])
+    return {link.replace(".md", ".html"): text[0].upper() + text[1:] for text, link in links}
 
 
 def on_post_build(config: dict[str, str]) -> None:
     # The theme of Debian 12 cannot weigh pages, so the text and the sections are left out.
     file = Path(config["site_dir"], "search", "search_index.json")
     index = json.loads(file.read_text(encoding="utf-8"))
-    words = words_by_location(Path(config["docs_dir"], "index.md").read_text(encoding="utf-8"))
+    titles = titles_by_location(Path(config["docs_dir"], "index.md").read_text(encoding="utf-8"))
     entries = []
     for entry in index["docs"]:
         # A word in a title weighs a thousand times as much as one in the text.
-        if entry["location"] in words:
-            entry["title"] = words[entry["location"]]
+        entry["title"] = titles.get(entry["location"], entry["title"])
         if not entry["location"].startswith(FOUND_BY_TITLE_ONLY):
             entries.append(entry)
         elif "#" not in entry["location"]:
