@@ -109,7 +109,10 @@ class EarlyReturnTest {
         machines.await("its cmand exits", () -> log(victim, "cmand").contains("cmand has failed"));
         machines.await("the node is fenced", () -> log(fencer, "cmand").contains("amcluster1 is fenced"));
 
-        assertThat(machines.switched()).containsExactly("blade 1 off", "blade 1 on");
+        // A cmand that rejoins just before the power goes could also be one of the next boot, so it is fenced too.
+        long rejoins = count(victim, "cmand", "rejoining the cluster");
+        assertThat(machines.switched()).containsOnly("blade 1 off", "blade 1 on").endsWith("blade 1 on")
+                .filteredOn("blade 1 off"::equals).hasSizeLessThanOrEqualTo(1 + (int) rejoins);
         assertThat(machines.all().subList(1, 3)).as("the ring removes each cmand once").allSatisfy(member ->
                 assertThat(count(member, "cmand", "answers on no TCP port and counts as failed"))
                         .isLessThanOrEqualTo(count(victim, "cmand", " started, pid ")));
