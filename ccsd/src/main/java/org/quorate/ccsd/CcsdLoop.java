@@ -385,7 +385,9 @@ final class CcsdLoop implements Closeable {
     private void takeForce(Given given, Optional<String> failure) {
         active = given;
         var change = given.change();
-        recorder.record(new ClusterEvent.ConfigChanged(change.version(), change.node(), change.by(), change.how()));
+        recorder.record(new ClusterEvent.ConfigChanged(change.version(), change.node(), change.by(), change.how(),
+                given.document().config().nodes().stream().filter(NodeConfig::maintenance).map(NodeConfig::name)
+                        .toList()));
         Logs.use(given.document().config().logging().of("ccsd"));
         told(given.document().candidate(), failure);
         record(given);

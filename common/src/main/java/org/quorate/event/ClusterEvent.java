@@ -209,10 +209,11 @@ public sealed interface ClusterEvent {
     /**
      * A version of cluster.conf has become active.
      *
-     * @param node where it was given
-     * @param how  such as {@code update} or {@code rollback to version 5}
+     * @param node    where it was given
+     * @param how     such as {@code update} or {@code rollback to version 5}
+     * @param drained the nodes that are drained in this version
      */
-    record ConfigChanged(int version, String node, String by, String how) implements Common {}
+    record ConfigChanged(int version, String node, String by, String how, List<String> drained) implements Common {}
 
     /**
      * A program of the recording node has given an order. The order may have been refused.

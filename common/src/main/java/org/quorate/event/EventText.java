@@ -40,8 +40,9 @@ public final class EventText {
             case ServiceChanged change -> step(change) + after(": ", change.why());
             case ClusterEvent.CheckTimedOut(var name, long millis) ->
                     "a check of " + service(name) + " has not ended within " + time(millis);
-            case ClusterEvent.ConfigChanged(var version, var node, var by, var how) -> "cluster.conf version " + version
-                    + " is active" + after(": ", how) + after(", by ", by) + after(" on ", node);
+            case ClusterEvent.ConfigChanged(var version, var node, var by, var how, _) ->
+                    "cluster.conf version " + version + " is active" + after(": ", how) + after(", by ", by)
+                            + after(" on ", node);
             case Ordered order -> "order to " + order(order) + after(", by ", order.by())
                     + after(" through ", order.program());
             case ClusterEvent.CommandGiven(var command, var by) -> "command '" + command + "'" + after(", by ", by);

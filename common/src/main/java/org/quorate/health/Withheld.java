@@ -94,7 +94,8 @@ public final class Withheld {
                     one.kind(), one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()));
             case ClusterEvent.ServiceChanged one -> new ClusterEvent.ServiceChanged(one.service(), one.step(),
                     one.node(), one.instance(), one.version(), text(one.why()));
-            case ClusterEvent.ConfigChanged one -> new ClusterEvent.ConfigChanged(one.version(), one.node(), "", "");
+            case ClusterEvent.ConfigChanged one ->
+                    new ClusterEvent.ConfigChanged(one.version(), one.node(), "", "", one.drained());
             case ClusterEvent.Ordered one -> new ClusterEvent.Ordered(one.verb(), one.subject(), one.target(), "", "");
             case ClusterEvent.CommandGiven one -> new ClusterEvent.CommandGiven(one.command(), "");
             case ClusterEvent.WalkChanged one ->

@@ -45,7 +45,8 @@ class HistoryTest {
             case "started" -> new ClusterEvent.DaemonStarted(subject, "1", "");
             case "command" -> new ClusterEvent.CommandGiven(subject, "root");
             case "order" -> new Ordered(Ordered.Verb.valueOf(words[4]), subject, "", "root", "");
-            case "version" -> new ClusterEvent.ConfigChanged(Integer.parseInt(subject), "a", "root", "update");
+            case "version" -> new ClusterEvent.ConfigChanged(Integer.parseInt(subject), "a", "root", "update",
+                    List.of());
             case "drill" -> new WalkChanged("drill", WalkChanged.Stage.valueOf(subject), "", "", "");
             default -> new ServiceChanged(subject, ServiceChanged.Step.valueOf(words[2]), words[4], false, at, "");
         };
