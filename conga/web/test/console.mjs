@@ -82,6 +82,27 @@ export async function importCluster() {
   await heading('All is well');
 }
 
+/** Creates a user with one role, and logs in as that user. */
+export async function becomeA(role, user) {
+  await page.evaluate(
+    async ([password, role, user]) => {
+      const { csrf } = await (await fetch('/api/v1/session')).json();
+      const send = (method, path, body) =>
+        fetch('/api/v1' + path, {
+          method,
+          headers: { 'Content-Type': 'application/json', 'X-CSRF-Token': csrf },
+          body: JSON.stringify(body),
+        });
+      await send('POST', '/session/fresh', { password });
+      await send('PUT', '/users/' + user, { password, roles: { '*': role } });
+    },
+    [PASSWORD, role, user],
+  );
+  await press('Log out');
+  await fill({ User: user, Password: PASSWORD });
+  await press('Log in');
+}
+
 /** Inspects the page in English and in Chinese. The button may be behind a dialog. */
 export async function inBothLanguages(name, fullPage = false) {
   for (const [language, other] of [

@@ -6,7 +6,9 @@ import { cluster, edited, element, load } from './trees.mjs';
 
 const model = await load('tree', 'start', 'switches', 'messages', 'search');
 const json = (file) => JSON.parse(readFileSync(`src/${file}.json`, 'utf8'));
-const templates = Object.keys(json('zh/findings')).map((key) => key.replace('message.', ''));
+const templates = Object.keys({ ...json('zh/findings'), ...json('zh/drills') }).flatMap(
+  (key) => /^message\.(.*)/.exec(key)?.[1] ?? [],
+);
 
 /** Elements in one line: names, values, and children in brackets. */
 const outline = (elements) =>
@@ -67,7 +69,7 @@ test('every label and its help are translated', () => {
 });
 
 test('the translated findings are still worded so in the sources', () => {
-  const sources = ['../../common', '../../client', '../../rgmanager', '..']
+  const sources = ['../../common', '../../client', '../../rgmanager', '../../tools', '..']
     .map((module) => module + '/src/main/java/')
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => folder + file))
     .filter((file) => file.endsWith('.java'))
@@ -76,11 +78,11 @@ test('the translated findings are still worded so in the sources', () => {
   const phrases = templates
     .filter((template) => !template.includes('exit status'))
     .flatMap(model.fixedParts)
-    .flatMap((part) => part.split(/ is not |: | (?:device|on) $/));
+    .flatMap((part) => part.split(/ is not |: |no service\.$| (?:device|on) $/));
   assert.deepEqual(
     phrases.filter((phrase) => !sources.includes(phrase)),
     [],
-    'reword them in src/zh/findings.json',
+    'reword them in src/zh/findings.json or drills.json',
   );
 });
 

@@ -1,8 +1,8 @@
 // A running cluster of three with luci on the first node: what the cluster has recorded of a failure.
 import assert from 'node:assert/strict';
 import { page, request, scenario } from './browser.mjs';
-import { fill, heading, open, press, row, see } from './controls.mjs';
-import { importCluster, inBothLanguages, PASSWORD, sh } from './console.mjs';
+import { heading, open, row, see } from './controls.mjs';
+import { becomeA, importCluster, inBothLanguages, sh } from './console.mjs';
 
 const get = (path) => page.evaluate(async (url) => (await fetch(url)).json(), '/api/v1/clusters/days/' + path);
 
@@ -41,20 +41,7 @@ async function drawsTheMarginsOnAPhone() {
 }
 
 async function showsAViewerTheCauseAndNoUser() {
-  await page.evaluate(async (password) => {
-    const { csrf } = await (await fetch('/api/v1/session')).json();
-    const send = (method, path, body) =>
-      fetch('/api/v1' + path, {
-        method,
-        headers: { 'Content-Type': 'application/json', 'X-CSRF-Token': csrf },
-        body: JSON.stringify(body),
-      });
-    await send('POST', '/session/fresh', { password });
-    await send('PUT', '/users/vera', { password, roles: { '*': 'VIEWER' } });
-  }, PASSWORD);
-  await press('Log out');
-  await fill({ User: 'vera', Password: PASSWORD });
-  await press('Log in');
+  await becomeA('VIEWER', 'vera');
   await open('Activity', 'amcluster3 lost its power');
   await heading('amcluster3 lost its power');
   await see('Errors and users are shown to those who may read the logs.');

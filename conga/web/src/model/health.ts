@@ -31,6 +31,8 @@ const TONES: Attributes = {
   error: 'error',
   stopped: 'warn',
   warning: 'warn',
+  drained: 'warn',
+  finished: 'off',
   offline: 'off',
   fenced: 'off',
   disabled: 'off',
@@ -57,7 +59,17 @@ export function serviceState(status: Status, service: Service) {
 export const nodeState = ({ problems, agents }: ClusterState, { name, state }: ClusterNode) =>
   state !== 'member' && agents[name] !== '' && problems.some((one) => one.kind === 'minority') ? 'unknown' : state;
 
-function pageOf({ kind, subject }: HealthProblem, { services }: Status) {
+/** The problem that an unfinished drill or patch is. */
+export const openWalk = ({ problems }: ClusterState) => problems.find((one) => one.kind === 'walk-unfinished');
+
+export const isUndriven = (state: ClusterState) => openWalk(state)?.advice === 'walk-unfinished';
+
+/** Whether the open drill or patch has drained a node, and will resume it. */
+export const isDrainedByWalk = ({ problems }: ClusterState, node: string) =>
+  problems.some((one) => one.advice === 'await-walk' && one.subject === node);
+
+function pageOf({ kind, subject, advice }: HealthProblem, { services }: Status) {
+  if (/^walk-|-unproven$|^head-start-/.test(kind) || advice === 'await-walk') return ['drills'];
   if (kind.endsWith('-margin')) return ['margins'];
   if (services.some((one) => one.name === subject)) return ['services', subject];
   if (subject) return ['nodes', subject];
@@ -81,7 +93,7 @@ export const problemsOf = (state: ClusterState, notices = false): Problem[] =>
           translate('problem.' + one.kind, names) ??
           one.title,
         remedy: translate('remedy.' + one.advice, [...names, ...one.related]) ?? one.remedy,
-        tone: toneOf(one.severity),
+        tone: /^(watch|await)-walk$/.test(one.advice) && one.severity === 'warning' ? 'busy' : toneOf(one.severity),
         page: pageOf(one, state.status),
       };
     });

@@ -20,6 +20,7 @@ export interface Values extends Noticed {
   before: string;
   level: number;
   devices: string[];
+  drained: string[];
   success: boolean;
   tookMillis: number;
   how: string;
@@ -197,8 +198,10 @@ function known(event: RecordedEvent): (string | undefined)[] {
       const name = shortName(values.service);
       return stepText(values.instance ? t('The instance of {0}', name) : name, node)[values.step] ?? [];
     }
-    case 'config-changed':
-      return [withUser(t('Version {0} of cluster.conf is active', values.version), by), 'ok'];
+    case 'config-changed': {
+      const text = withUser(t('Version {0} of cluster.conf is active', values.version), by);
+      return [values.drained?.length ? t('{0}. {1}', text, t('Drained: {0}.', values.drained.join(', '))) : text, 'ok'];
+    }
     case 'ordered': {
       const names = [shortName(values.subject), values.target].filter(Boolean).join(' → ');
       return [withUser(t('Order: {0}', `${verbText()[values.verb] ?? values.verb} ${names}`.trim()), by), 'busy'];
@@ -206,7 +209,7 @@ function known(event: RecordedEvent): (string | undefined)[] {
     case 'command-given':
       return [withUser(t('Command'), by), 'busy'];
     case 'walk-changed':
-      return [walkText(values), values.stage === 'failed' ? 'error' : 'busy'];
+      return [walkText(values), { failed: 'error', finished: 'off' }[values.stage] ?? 'busy'];
   }
   return [];
 }

@@ -25,28 +25,30 @@ function StateLanes({ events, label }: { events: ClusterEvent[]; label: string }
   if (!states.length) return null;
   const toMs = Math.max(Date.now(), states.at(-1)!.atMs + 1000);
   const rank = ([name, [{ kind }]]: [string, ClusterEvent[]]) =>
-    `${['quorum', 'node', 'service'].indexOf(kind)} ${name}`;
+    `${['walk', 'quorum', 'node', 'service'].indexOf(kind)} ${name}`;
   const lanes = groupBy(states, subjectOf)
     .sort((a, b) => compareNames(rank(a), rank(b)))
     .map(([name, own]) => ({
       name,
       spans: own
-        .map(({ atMs, state, node }, at) => ({
+        .map(({ atMs, kind, state, node }, at) => ({
           fromMs: atMs,
-          toMs: own[at + 1]?.atMs ?? toMs,
+          // The end of a drill or patch is no state that lasts.
+          toMs: kind === 'walk' && state !== 'running' ? atMs : (own[at + 1]?.atMs ?? toMs),
           tone: toneOf(state),
           state: t(state),
           text: state === 'started' ? node : t(state),
         }))
         .filter((one) => one.toMs > one.fromMs),
-    }));
+    }))
+    .filter((lane) => lane.spans.length);
   return <Lanes {...{ label, lanes, toMs }} fromMs={states[0].atMs} />;
 }
 
 export function ServiceHistory({ name }: { name: string }) {
   const all = useOptional(loadEvents, live.value?.events[0]?.atMs) ?? [];
   const events = clipEvents(
-    all.filter((event) => event.subject === name),
+    all.filter((event) => event.kind === 'service' && event.subject === name),
     Date.now() - 30 * 24 * HOUR_MS,
   );
   const share = availability(events, Date.now());

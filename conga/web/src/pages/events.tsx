@@ -6,7 +6,11 @@ import { State, Table, Time } from '../ui/parts';
 import { describeCommand } from './command';
 
 export const subjectOf = (event: ClusterEvent) =>
-  shortName(event.subject) || (event.kind === 'config' ? t('Configuration') : t('Quorum'));
+  event.kind === 'walk'
+    ? event.subject === 'patch'
+      ? t('Patch')
+      : t('Drill')
+    : shortName(event.subject) || (event.kind === 'config' ? t('Configuration') : t('Quorum'));
 
 export const describeTask = ({ operation, command }: Task) =>
   command.length

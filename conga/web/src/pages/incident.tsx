@@ -52,9 +52,11 @@ export const Unanswered = ({ nodes }: { nodes: string[] }) =>
 /** The latest failure of the week, for the overview. */
 export function LatestFault() {
   const faults = useOptional(() => loadIncidents(`?faults=true&seconds=${WEEK_SECONDS}`), live.value?.events[0]?.atMs);
-  return faults?.all.length ? (
+  // A node that a drill or a person has fenced has not failed.
+  const latest = faults?.all.find(({ losses }) => !losses.length || losses.some((one) => one.cause !== 'ordered'));
+  return latest ? (
     <Section title={t('Latest failure')}>
-      <IncidentTable incidents={faults.all.slice(0, 1)} />
+      <IncidentTable incidents={[latest]} />
     </Section>
   ) : null;
 }
@@ -147,6 +149,7 @@ function Details({ of, record }: { of: Incident; record: Incidents }) {
   return (
     <>
       <Head title={headline(of).text} lead={formatTime(zeroMs)}>
+        {of.kind === 'walk' && <a href={link('drills')}>{t('All drills and patches')}</a>}
         <a href={link('activity')}>{t('All activity')}</a>
       </Head>
       <div class="stack">

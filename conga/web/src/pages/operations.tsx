@@ -3,6 +3,7 @@ import { type ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
+import { isDrainedByWalk } from '../model/health';
 import { descendants, fullName, nameOf, nodesOf, servicesOf, shortName } from '../model/tree';
 import { api, atNode, inCluster, isFile, may } from '../state/api';
 import { activeRoot } from '../state/draft';
@@ -227,7 +228,9 @@ export function NodeActions({ name }: { name: string }) {
         </Button>
       )}
       {reachable && !node?.rgmanager && <CommandButton commands={[['start', name]]} />}
-      <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
+      {!isDrainedByWalk(live.value!, name) && (
+        <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
+      )}
       <CommandButton commands={[[isPaused(name) ? 'resume' : 'pause', name]]} />
       {reachable && member && <CommandButton commands={[['stop', name]]} />}
       {reachable && <RebootButton names={[name]} />}

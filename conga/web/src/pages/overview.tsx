@@ -1,7 +1,17 @@
 // The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
 import { computed } from '@preact/signals';
+import { useRef } from 'preact/hooks';
 import { formatTime, t } from '../i18n';
-import { isAlarm, nodeState, type Problem, problemsOf, serviceState, toneOf } from '../model/health';
+import {
+  isAlarm,
+  isUndriven,
+  nodeState,
+  openWalk,
+  type Problem,
+  problemsOf,
+  serviceState,
+  toneOf,
+} from '../model/health';
 import { isStale, live, now, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
@@ -23,14 +33,33 @@ export const problems = computed(() => (live.value ? problemsOf(live.value) : []
 /** A board with more nodes gets the whole width. */
 const NODES_BESIDE_RAIL = 3;
 
+/** A drill or patch has no driver for a few seconds at its start, and whenever it passes to another member. */
+const HANDOVER_MS = 30_000;
+
+/** The headline while a drill or patch goes its normal way. The warnings that it causes are listed below that. */
+function useWalkHeadline() {
+  const drivenMs = useRef(0);
+  const state = live.value;
+  if (!state) return undefined;
+  if (!isUndriven(state)) drivenMs.current = Infinity;
+  else drivenMs.current = Math.min(drivenMs.current, now.peek());
+  const walk = openWalk(state);
+  if (!walk || (isUndriven(state) && now.value - drivenMs.current > HANDOVER_MS)) return undefined;
+  return walk.names[0].startsWith('drill') ? t('A drill is running') : t('A patch is running');
+}
+
 export function Overview() {
-  const [shown, more] = usePaging(problems.value, MOST_PROBLEMS);
+  const walking = useWalkHeadline();
+  const [shown, more] = usePaging(
+    problems.value.filter((one) => !walking || one.kind !== 'walk-unfinished'),
+    MOST_PROBLEMS,
+  );
   if (!live.value) return <Waiting />;
   const { status, events } = live.value;
   const [worst] = problems.value;
   const running = status.services.filter((service) => serviceState(status, service) === 'started').length;
   const members = status.nodes.filter((node) => node.state === 'member').length;
-  const tone = isStale.value ? 'unknown' : (worst?.tone ?? 'ok');
+  const tone = isStale.value ? 'unknown' : walking ? 'busy' : (worst?.tone ?? 'ok');
   const alarm = !isStale.value && worst && isAlarm(worst);
   return (
     <>
@@ -40,7 +69,7 @@ export function Overview() {
         <div class={'calm ' + tone}>
           <Icon name={tone} />
           <div>
-            <h1>{isStale.value ? t('The state is unknown') : (worst?.title ?? t('All is well'))}</h1>
+            <h1>{isStale.value ? t('The state is unknown') : (walking ?? worst?.title ?? t('All is well'))}</h1>
             {status.node && (
               <p class="lead">
                 {t(
@@ -57,7 +86,8 @@ export function Overview() {
       )}
       <div class={status.nodes.length > NODES_BESIDE_RAIL ? 'split stacked' : 'split'}>
         <div class="stack">
-          {worst && !alarm && (
+          {openWalk(live.value) && <Later part="OpenWalkProgress" />}
+          {shown.length > 0 && !alarm && (
             <div class="rows">
               {shown.map((problem) => (
                 <Note tone={problem.tone} action={<CommandButton commands={[problem.command]} />}>
@@ -112,6 +142,11 @@ function Notices({ all }: { all: Problem[] }) {
         ))}
       </ul>
       {more}
+      {all.some((one) => one.page[0] === 'drills') && (
+        <a class="button gap-top" href={link('drills')}>
+          {t('Go to the drills')}
+        </a>
+      )}
     </Section>
   ) : null;
 }

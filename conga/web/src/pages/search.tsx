@@ -19,7 +19,8 @@ function Search({ pages }: { pages: Place[] }) {
   const [text, setText] = useState('');
   const running = placesIn(activeRoot()).filter((one) => !isFile() && /nodes|services/.test(one.page[0]));
   const places = new Map([...placesIn(draft.value?.root[0]), ...running].map((one) => [one.page.join(), one]));
-  const found = bestMatches([...pages, ...places.values()], text).slice(0, MOST_SHOWN);
+  const patches = pages.filter((one) => one.page[0] === 'drills').map((one) => ({ ...one, name: t('Patch day') }));
+  const found = bestMatches([...pages, ...patches, ...places.values()], text).slice(0, MOST_SHOWN);
   function goToFirst() {
     if (!found.length) throw new Error(t('Nothing has this name.'));
     closeFirst();

@@ -21,7 +21,8 @@ export function SubmitForm({ verb, danger, onSubmit, onCancel, children }: Submi
   const [error, setError] = useState('');
   async function submit(event: Event) {
     event.preventDefault();
-    if (busy) return;
+    // The Enter key also submits a form that has no button yet.
+    if (busy || !verb) return;
     setBusy(true);
     setError('');
     try {

@@ -34,12 +34,18 @@ export const Note = ({ tone, children, action }: Parent & { tone: string; action
   </div>
 );
 
-export const Head = ({ title, state, lead, children }: Parent & { title: string; state?: string; lead?: string }) => (
+export const Head = ({
+  title,
+  state,
+  tone,
+  lead,
+  children,
+}: Parent & { title: string; state?: string; tone?: string; lead?: string }) => (
   <div class="head">
     <div>
       <div class="title">
         <h1>{title}</h1>
-        {state && <State word={state} />}
+        {state && <State word={state} tone={tone} />}
       </div>
       {lead && <p class="lead">{lead}</p>}
     </div>

@@ -22,6 +22,8 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
     public static final String ATTRIBUTE = "quorate-walk";
     /** The attribute of the node on which the driver runs. Its value says what that waits for. */
     public static final String DRIVER = ATTRIBUTE + "-driver";
+    /** The value of that attribute while the driver waits for nothing worth a line. */
+    public static final String AT_WORK = "-";
 
     /** Release 0.5.0 takes the last part, which format 2 has added, for the end of the progress. */
     private static final Pattern FORM = Pattern.compile(

@@ -61,7 +61,7 @@ public final class Guard {
         });
         String scope = route.path().contains("{cluster}") ? call.parameter("cluster") : Account.EVERYWHERE;
         if (!may(call, account, permission, scope)) {
-            throw new ApiException(403, "forbidden", "your role does not allow this; ask a console administrator");
+            throw forbidden();
         }
         if (call.writes() && permission.needsFreshLogin()) {
             requireFresh(call);
@@ -87,6 +87,13 @@ public final class Guard {
     /** Whether the caller is still logged in and has a permission for a cluster. */
     public boolean may(Exchange call, Permission permission, String cluster) {
         return findAccount(call).filter(account -> may(call, account, permission, cluster)).isPresent();
+    }
+
+    /** Refuses unless the caller has a further permission, which a route needs only for some requests. */
+    public void require(Exchange call, Permission permission, String cluster) {
+        if (!may(call, permission, cluster)) {
+            throw forbidden();
+        }
     }
 
     public boolean isLoggedIn(Exchange call) {
@@ -142,6 +149,10 @@ public final class Guard {
         return users.may(account, permission, cluster) && (call.header("Authorization").isEmpty()
                 || findToken(call, account).filter(token -> Account.allows(token.roles(), permission, cluster))
                         .isPresent());
+    }
+
+    private static ApiException forbidden() {
+        return new ApiException(403, "forbidden", "your role does not allow this; ask a console administrator");
     }
 
     private static ApiException notLoggedIn() {

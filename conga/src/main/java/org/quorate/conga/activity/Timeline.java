@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.ClusterEvent.ServiceChanged;
@@ -17,8 +18,8 @@ import org.quorate.event.incident.Incident;
 import org.quorate.health.ClusterStatus;
 
 /**
- * A history as the states that nodes, services, the quorum and cluster.conf have entered. A subject has one state at a
- * time, so the word of a node that was apart from the working cluster is left out.
+ * A history as the states that nodes, services, the quorum, cluster.conf, drills and patches have entered. A subject
+ * has one state at a time, so the word of a node that was apart from the working cluster is left out.
  */
 public final class Timeline {
     /** The most events that luci offers. */
@@ -29,8 +30,13 @@ public final class Timeline {
     private final Map<String, Event> latest = new HashMap<>();
     /** The members that have quorum; empty while none are known to have it. */
     private final Set<String> working = new HashSet<>();
+    /** The nodes that the latest cluster.conf drains. */
+    private List<String> drained = List.of();
 
-    /** A {@code node}, {@code service}, {@code quorum} or {@code config} entered a state, a service on a node. */
+    /**
+     * A {@code node}, {@code service}, {@code quorum}, {@code config} or {@code walk} entered a state, a service on a
+     * node.
+     */
     public record Event(long atMs, String kind, String subject, String state, String node) {}
 
     private Timeline() {}
@@ -68,7 +74,7 @@ public final class Timeline {
         if (one.event() instanceof ClusterEvent.QuorumChanged quorum && quorum.quorate()) {
             working.clear();
             working.addAll(quorum.members());
-            quorum.members().forEach(node -> add(at, "node", node, "member", ""));
+            quorum.members().forEach(node -> present(at, node));
         } else if (!working.isEmpty() && Collections.disjoint(working, one.nodes())) {
             return;
         }
@@ -77,7 +83,7 @@ public final class Timeline {
                 if (!working.isEmpty()) {
                     working.add(joined.node());
                 }
-                add(at, "node", joined.node(), "member", "");
+                present(at, joined.node());
             }
             case ClusterEvent.NodeLeft left -> gone(at, left.node(), "offline");
             case ClusterEvent.NodeLost lost -> gone(at, lost.node(), "lost");
@@ -91,10 +97,32 @@ public final class Timeline {
                 }
                 add(at, "quorum", "", quorum.quorate() ? "quorate" : "inquorate", "");
             }
-            case ClusterEvent.ConfigChanged change -> add(at, "config", "", Integer.toString(change.version()), "");
+            case ClusterEvent.ConfigChanged change -> follow(at, change);
+            case ClusterEvent.WalkChanged change -> add(at, "walk", change.walk(), switch (change.stage()) {
+                case BEGAN, STEP -> "running";
+                case FINISHED -> "finished";
+                case FAILED -> "failed";
+            }, "");
             case ServiceChanged change when !change.instance() -> follow(at, change);
             default -> { /* changes no state */ }
         }
+    }
+
+    private void follow(long at, ClusterEvent.ConfigChanged change) {
+        add(at, "config", "", Integer.toString(change.version()), "");
+        var before = drained;
+        drained = change.drained();
+        Stream.concat(before.stream(), drained.stream()).filter(node -> !isAbsent(node))
+                .forEach(node -> present(at, node));
+    }
+
+    private boolean isAbsent(String node) {
+        var last = latest.get("node " + node);
+        return last != null && !List.of("member", "drained").contains(last.state());
+    }
+
+    private void present(long at, String node) {
+        add(at, "node", node, drained.contains(node) ? "drained" : "member", "");
     }
 
     private void follow(long at, ServiceChanged change) {

@@ -144,6 +144,11 @@ public final class RicciClient implements Closeable {
         return call("GET", path, new byte[0], type, READ);
     }
 
+    /** Reads something that another node can tell as well, so a node that has just failed is not waited for long. */
+    public <T> T getQuickly(String path, Class<T> type) throws IOException {
+        return call("GET", path, new byte[0], type, QUICK);
+    }
+
     public void send(String method, String path, Object body) throws IOException {
         send(method, path, body, JsonNode.class);
     }

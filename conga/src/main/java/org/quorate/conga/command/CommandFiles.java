@@ -31,12 +31,12 @@ public record CommandFiles(Path stem) {
         return builder;
     }
 
-    /** The same for an order: it reads the order's input, and its report has a file of its own. */
-    public ProcessBuilder process(Paths paths, List<String> command, CommandOrder order) throws IOException {
+    /** A process of {@code quorate} for a user of the console. Its report has a file of its own. */
+    public ProcessBuilder process(Paths paths, List<String> command, String by, ConfigText input) throws IOException {
         var builder = process(paths, command).redirectErrorStream(false)
-                .redirectInput(privateFile("in", order.input().bytes()))
+                .redirectInput(privateFile("in", input.bytes()))
                 .redirectOutput(privateFile("report", new byte[0])).redirectError(privateFile("out", new byte[0]));
-        builder.environment().put("QUORATE_USER", order.by());
+        builder.environment().put("QUORATE_USER", by);
         return builder;
     }
 
@@ -50,6 +50,11 @@ public record CommandFiles(Path stem) {
     public CommandReport report(String otherwise) throws IOException {
         var input = ConfigText.of(Files.exists(file("in")) ? Files.readAllBytes(file("in")) : new byte[0]);
         return CommandReport.read(file("report"), otherwise).filtered(new SecretMask().scrubber(input));
+    }
+
+    /** The answer of {@code quorate drill}. */
+    DrillReport drillReport(String otherwise) {
+        return DrillReport.read(file("report"), otherwise);
     }
 
     public void delete() throws IOException {

@@ -16,6 +16,10 @@ public record CommandOrder(String id, QuorateCall call, String by, ConfigText in
     public CommandOrder {
         Objects.requireNonNull(call);
         Objects.requireNonNull(input);
+        requireUser(by);
+    }
+
+    static void requireUser(String by) {
         ApiException.require(by, "\\P{Cntrl}{0,255}", "a user's name has at most 255 printable characters");
     }
 

@@ -4,8 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.conga.command.AwaitedCalls;
 import org.quorate.conga.command.CommandOrder;
-import org.quorate.conga.command.DryRuns;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
@@ -37,11 +37,11 @@ final class ManagementApi implements Closeable {
             }
             return node.tasks().start(new Task.Order(Tokens.random(16), operation, call.user()));
         });
-        var dryRuns = new DryRuns(paths);
+        var awaited = new AwaitedCalls(paths);
         router.add("POST", DraftApi.CLUSTER + "/service-commands", Permission.SERVICE,
                 call -> node.tasks().start(order(call)));
         router.add("POST", DraftApi.CLUSTER + "/service-commands/preview", Permission.SERVICE,
-                call -> dryRuns.predict(order(call)).filtered(node.agents().scrubber()));
+                call -> awaited.predict(order(call)).filtered(node.agents().scrubber()));
         router.add("POST", DraftApi.CLUSTER + "/fence-actions", Permission.FENCE, call -> {
             var operation = call.body(Operation.class);
             ApiException.require(operation.action(), Operation.CONFIRM_STOPPED, ONLY_SERVICES);

@@ -96,7 +96,8 @@ final class Cluster implements Closeable {
                 .orElse(NodeStatus.stopped(List.of()));
         long now = System.currentTimeMillis();
         var before = eventful;
-        eventful = List.of(agents, status.quorum(), status.nodes(), status.services(), status.configVersion());
+        eventful = List.of(agents, status.quorum(), status.nodes(), status.services(), status.configVersion(),
+                status.evidence().findings().stream().anyMatch(one -> one.is(ProblemKind.WALK_UNFINISHED)));
         if (!eventful.equals(before)) {
             feed.refresh();
         }
@@ -173,8 +174,7 @@ final class Cluster implements Closeable {
 
     /** What the cluster remembers, from the best informed node that can tell. One of release 0.5.0 cannot. */
     <T> T recall(String path, Class<T> type) throws IOException {
-        var nodes = reports().entrySet().stream().filter(one -> one.getValue().trouble().isEmpty())
-                .sorted(Map.Entry.comparingByValue(USEFUL.reversed())).map(Map.Entry::getKey).toList();
+        var nodes = bestFirst();
         var troubles = new ArrayList<String>();
         for (String node : nodes) {
             try {
@@ -190,10 +190,25 @@ final class Cluster implements Closeable {
                 break;
             }
         }
+        throw unanswered(nodes, troubles);
+    }
+
+    /**
+     * The failure when none of these nodes has given a record.
+     *
+     * @throws ApiException if the only reason is that each ricci lacks the route
+     */
+    static IOException unanswered(List<String> nodes, List<String> troubles) {
         if (troubles.isEmpty() && !nodes.isEmpty()) {
             throw new ApiException(409, "no-record", "The nodes keep no such record yet. Upgrade them.");
         }
-        throw new IOException(troubles.isEmpty() ? "the console reaches no node" : troubles.getFirst());
+        return new IOException(troubles.isEmpty() ? "the console reaches no node" : troubles.getFirst());
+    }
+
+    /** The nodes whose ricci answers, the best informed first. */
+    List<String> bestFirst() {
+        return reports().entrySet().stream().filter(one -> one.getValue().trouble().isEmpty())
+                .sorted(Map.Entry.comparingByValue(USEFUL.reversed())).map(Map.Entry::getKey).toList();
     }
 
     /** A task of any node. The state may not show it yet, or no longer. */

@@ -30,6 +30,7 @@ final class ClusterApi {
         new CommandApi(router, clusters, drafts);
         new HistoryApi(router, clusters, drafts);
         new ActivityApi(clusters, guard).addTo(router);
+        new WalkApi(clusters, guard).addTo(router);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
                 .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");

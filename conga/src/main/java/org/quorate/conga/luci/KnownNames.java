@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.conga.command.DrillCall;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.config.Elements;
 import org.quorate.conga.http.ApiException;
@@ -41,6 +42,15 @@ record KnownNames(Cluster cluster) {
                 .flatMap(Elements::descendants).noneMatch(element -> element.attributes().stream().anyMatch(
                         one -> List.of(one.value(), element.name() + ":" + one.value()).contains(resource)))) {
             throw ApiException.notFound("resource " + resource + " in cluster " + cluster.name());
+        }
+    }
+
+    void require(DrillCall call) throws IOException {
+        for (String node : call.nodes()) {
+            requireNode(node);
+        }
+        for (String service : call.services()) {
+            requireService(service);
         }
     }
 

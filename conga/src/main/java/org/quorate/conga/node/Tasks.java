@@ -121,7 +121,8 @@ public final class Tasks {
                 called.map(one -> one.order().call().command()).orElse(List.of()), "", List.of());
         store(new Stored(task, 0, Boot.ofUserSpace()));
         var files = filesOf(order.id());
-        var builder = called.isPresent() ? files.process(paths, command, called.get().order())
+        var builder = called.isPresent()
+                ? files.process(paths, command, called.get().order().by(), called.get().order().input())
                 : files.process(paths, command);
         var process = ChildProcess.start(builder).process();
         children.add(task.id());

@@ -23,7 +23,7 @@ record ActivityRoutes(ManagedNode node) {
     void addTo(Router<AgentApi.Access> router, String prefix) {
         router.add("GET", prefix + "timeline", AgentApi.Access.READ, call -> Timeline.of(history(call, BRIEF)));
         router.add("GET", prefix + "incidents", AgentApi.Access.FULL, call -> Incidents.of(
-                history(call, HistoryReader.LIMIT), call.parameter("faults").equals("true"), disclosure(call)));
+                history(call, HistoryReader.LIMIT), call.parameter("faults").equals("true"), disclosure(node, call)));
         router.add("GET", prefix + "margins", AgentApi.Access.READ,
                 _ -> MarginCharts.of(new MarginsReader(node.paths(), "ricci").read(MOST_MARGINS_OF_KIND)));
     }
@@ -35,7 +35,7 @@ record ActivityRoutes(ManagedNode node) {
                 .since(seconds.isEmpty() ? 0 : System.currentTimeMillis() - 1000 * Long.parseLong(seconds), limit);
     }
 
-    private Disclosure disclosure(Exchange call) throws IOException {
+    static Disclosure disclosure(ManagedNode node, Exchange call) throws IOException {
         return new Disclosure(call.parameter("details").equals("true"), node.agents().scrubber());
     }
 }

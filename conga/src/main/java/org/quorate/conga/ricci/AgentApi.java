@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.conga.audit.AuditLog;
+import org.quorate.conga.command.AwaitedCalls;
 import org.quorate.conga.command.CommandOrder;
-import org.quorate.conga.command.DryRuns;
 import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
@@ -71,7 +71,9 @@ final class AgentApi implements Router.Endpoint {
         configurationRoutes(node.configuration());
         agentRoutes(node.agents());
         new ActivityRoutes(node).addTo(router, V1);
-        commandRoutes(new DryRuns(node.paths()));
+        var awaited = new AwaitedCalls(node.paths());
+        commandRoutes(awaited);
+        new WalkRoutes(node, awaited).addTo(router, V1);
         var predictions = new Predictions(node.paths());
         router.add("GET", V1 + "places", Access.READ, _ -> predictions.places(node.agents()));
         router.add("POST", V1 + "effect", Access.READ, call -> node.configuration()
@@ -89,7 +91,7 @@ final class AgentApi implements Router.Endpoint {
         }
     }
 
-    private void commandRoutes(DryRuns dryRuns) {
+    private void commandRoutes(AwaitedCalls awaited) {
         router.add("POST", V1 + "commands", Access.FULL, call -> {
             var order = call.document(CommandOrder.class);
             call.describe(order.call().line() + " for " + order.by() + ", task " + order.id());
@@ -105,7 +107,7 @@ final class AgentApi implements Router.Endpoint {
         router.add("POST", V1 + "commands/preview", Access.FULL, call -> {
             var order = call.document(CommandOrder.class);
             call.describe(order.call().line() + " for " + order.by());
-            return dryRuns.predict(order).filtered(node.agents().scrubber());
+            return awaited.predict(order).filtered(node.agents().scrubber());
         });
     }
 

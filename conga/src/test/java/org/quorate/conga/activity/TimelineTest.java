@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.ServiceChanged;
+import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.HistoryEvent;
 
@@ -26,6 +27,9 @@ class TimelineTest {
         ab lost c, ab rejoined c, ab joined c | c lost, c member | a node that returns in time is not fenced
         abc FAILED a, abc START_FAILED a, abc FROZEN a, abc STOP_FAILED a \
             | web recovering a, web failed a | a state stands once
+        abc began a, abc drain c, ab left c, ab drain c, ab joined c, abc resume c, abc finished a \
+            | patch running, 2, c drained, c offline, c drained, 3, c member, patch finished | a patch with a reboot
+        abc drain c, ab left c, ab resume c | 2, c drained, c offline, 3 | a node that is away stays so
         """)
     void hasTheStatesOfTheWorkingCluster(String recorded, String states, String because) {
         var events = new ArrayList<>(List.of(new HistoryEvent(0, List.of("a", "b", "c"),
@@ -49,6 +53,10 @@ class TimelineTest {
             case "fenced" -> new ClusterEvent.NodeFenced(node, "agent", "a", 2);
             case "rejoined" -> new ClusterEvent.NodeFenced(node, ClusterEvent.NodeFenced.REJOINED, "a", 2);
             case "inquorate" -> new ClusterEvent.QuorumChanged(false, 1, 2, List.of(node), 2);
+            case "drain" -> new ClusterEvent.ConfigChanged(2, "a", "root", "update", List.of(node));
+            case "resume" -> new ClusterEvent.ConfigChanged(3, "a", "root", "update", List.of());
+            case "began" -> new WalkChanged("patch", WalkChanged.Stage.BEGAN, "", "", "root");
+            case "finished" -> new WalkChanged("patch", WalkChanged.Stage.FINISHED, "", "", "root");
             default -> new ServiceChanged("web", ServiceChanged.Step.valueOf(word), node, false, 1, "");
         };
     }

@@ -76,6 +76,10 @@ class LuciTest {
             SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-commands/preview
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/node-commands, POST ~/node-commands/preview
             OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/cluster-commands
+            all: GET ~/walks, GET ~/walks/{id}
+            SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-drills, POST ~/service-drills/preview
+            SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/walks/{id}/abort
+            FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-drills, POST ~/fence-drills/preview
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-commands, POST ~/fence-commands/preview
             CONFIGURATOR CLUSTER_ADMIN: POST ~/config-commands, POST ~/config-commands/preview
             FENCE_OPERATOR CLUSTER_ADMIN: POST ~/fence-actions, POST ~/fence-test

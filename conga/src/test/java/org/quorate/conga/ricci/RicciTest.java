@@ -81,7 +81,8 @@ class RicciTest {
     @Test
     void everyRouteNeedsEnrolmentAndOnlyReadsAreOpenToReadOnlyClients() throws IOException {
         var routes = new AgentApi(ManagedNode.open(paths, folder, false), Ricci.clients(paths), auditLog()).routes()
-                .stream().map(one -> one.method() + " " + one.path().replace("/agent/v1/", "").replaceAll("\\{.*", "x"))
+                .stream().map(one -> one.method() + " " + one.path().replace("/agent/v1/", ""))
+                .map(route -> route.replaceAll("\\{\\w+}", "x"))
                 .filter(route -> !route.endsWith("enrolment")).toList();
         assertThat(routes).allMatch(route -> codeOf(route).equals("not-enrolled"));
         client.enrol("test", Ricci.clients(paths).newCode(true));

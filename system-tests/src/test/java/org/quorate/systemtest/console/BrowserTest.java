@@ -151,6 +151,12 @@ class BrowserTest {
         onARunningCluster("record");
     }
 
+    @Test
+    @Tag("nightly")
+    void consoleRunsDrillsAndAbortsAPatch() throws Exception {
+        onARunningCluster("drills");
+    }
+
     private void onARunningCluster(String scenario) throws Exception {
         try (var machines = Machines.boot(folder, 3)) {
             for (var machine : machines.all()) {

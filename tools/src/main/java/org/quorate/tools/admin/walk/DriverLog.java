@@ -14,18 +14,16 @@ import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Table;
 import org.quorate.walk.Journal;
 import org.quorate.walk.WalkReport;
+import org.quorate.wire.internal.WalkNote;
 
 /** What the driver says: in its log, in the record of events, and to the commands that watch. */
 final class DriverLog implements Walk.Progress {
-    /** The value of the driver's attribute while it waits for nothing worth a line. */
-    static final String AT_WORK = "-";
-
     private static final int LONGEST_LINE = 600;
 
     private final EventRecorder recorder;
     private final Journal journal;
     private final UnaryOperator<String> scrub;
-    private volatile String waiting = AT_WORK;
+    private volatile String waiting = WalkNote.AT_WORK;
 
     DriverLog(Paths paths, Journal journal, UnaryOperator<String> scrub) {
         recorder = EventRecorder.ofCommand(paths);
@@ -54,7 +52,8 @@ final class DriverLog implements Walk.Progress {
             public void println(String text) {
                 String clean = Table.printable(scrub.apply(text).strip());
                 line(clean);
-                waiting = clean.isEmpty() ? AT_WORK : clean.substring(0, Math.min(clean.length(), LONGEST_LINE));
+                waiting = clean.isEmpty() ? WalkNote.AT_WORK
+                        : clean.substring(0, Math.min(clean.length(), LONGEST_LINE));
             }
 
             @Override
@@ -66,7 +65,7 @@ final class DriverLog implements Walk.Progress {
 
     @Override
     public void begins(int index) {
-        waiting = AT_WORK;
+        waiting = WalkNote.AT_WORK;
         line(journal.inWords(index));
     }
 

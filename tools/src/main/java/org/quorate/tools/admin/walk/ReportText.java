@@ -95,7 +95,7 @@ record ReportText(WalkReport report) {
 
     String json(String cluster, Conclusion end, List<String> notes) {
         return JsonText.of(JsonText.object("result", word(end.result()), "message", end.message(), "cluster", cluster,
-                "command", report.command(), "notes", notes,
+                "id", report.beganMs(), "command", report.command(), "notes", notes,
                 "outages", report.byService().entrySet().stream().map(one -> JsonText.object("service", one.getKey(),
                         "totalMs", total(one.getValue()), "longestMs", longest(one.getValue()),
                         "down", one.getValue().getLast().lasts())).toList(),

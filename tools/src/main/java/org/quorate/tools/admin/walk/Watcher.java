@@ -177,7 +177,7 @@ final class Watcher {
             System.err.println("quorate: still waiting: no member drives it; see /var/log/cluster/walk.log");
             new WalkProcesses(active.paths()).startDriver();
         }
-        if (!said.isEmpty() && !said.equals(DriverLog.AT_WORK) && !said.equals(waiting)) {
+        if (!said.isEmpty() && !said.equals(WalkNote.AT_WORK) && !said.equals(waiting)) {
             System.err.println(said);
         }
         waiting = said;

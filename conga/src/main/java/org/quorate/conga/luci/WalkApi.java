@@ -1,0 +1,124 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.quorate.conga.access.Guard;
+import org.quorate.conga.activity.Walk;
+import org.quorate.conga.activity.Walks;
+import org.quorate.conga.command.DrillCall;
+import org.quorate.conga.command.DrillReport;
+import org.quorate.conga.editor.DraftApi;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Exchange;
+import org.quorate.conga.http.Router;
+import org.quorate.conga.security.Permission;
+
+/** The routes that run drills, and that show and abort drills and patches. None of them starts a patch. */
+record WalkApi(Clusters clusters, Guard guard) {
+    private static final String CLUSTER = DraftApi.CLUSTER;
+
+    void addTo(Router<Permission> router) {
+        router.add("GET", CLUSTER + "/walks", Permission.VIEW, this::list)
+                .summary("The open drill or patch, and the past ones").returns(Walks.class);
+        router.add("GET", CLUSTER + "/walks/{id}", Permission.VIEW, this::find)
+                .summary("The progress or the report of a drill or patch").returns(Walk.class);
+        router.add("POST", CLUSTER + "/walks/{id}/abort", Permission.SERVICE, this::abort)
+                .summary("End a drill or patch. If it visits nodes, that also needs the permission NODE")
+                .returns(DrillReport.class);
+        drills(router, "/service-drills", Permission.SERVICE, "Start a drill that runs each service on each node");
+        drills(router, "/fence-drills", Permission.FENCE, "Start a drill that fences each node");
+    }
+
+    private void drills(Router<Permission> router, String path, Permission permission, String summary) {
+        router.add("POST", CLUSTER + path, permission, call -> drill(call, permission, false).orRefuse())
+                .summary(summary).takes(DrillCall.class).returns(DrillReport.class);
+        router.add("POST", CLUSTER + path + "/preview", permission, call -> drill(call, permission, true))
+                .summary("The plan of such a drill").takes(DrillCall.class).returns(DrillReport.class);
+    }
+
+    private DrillReport drill(Exchange call, Permission permission, boolean dryRun) throws IOException {
+        var wanted = call.body(DrillCall.class);
+        call.describe(wanted.line());
+        new KnownNames(clusters.of(call)).require(wanted.within(permission));
+        return order(call, "drills", new DrillCall.Order(wanted, dryRun, call.user()));
+    }
+
+    private DrillReport abort(Exchange call) throws IOException, InterruptedException {
+        var walk = find(call).summary();
+        call.describe("quorate " + walk.command());
+        if (!walk.movesOnlyServices()) {
+            guard.require(call, Permission.NODE, call.parameter("cluster"));
+        }
+        return order(call, "walks/" + walk.id() + "/abort", Map.of("by", call.user())).orRefuse();
+    }
+
+    /** Asks the first agent that has the route. After any other failure the order may stand, so no other is asked. */
+    private DrillReport order(Exchange call, String path, Object body) throws IOException {
+        for (var agent : clusters.of(call).peersOtherThan("")) {
+            try {
+                return agent.send("POST", path, body, DrillReport.class);
+            } catch (ApiException refused) {
+                if (refused.status() != 404) {
+                    throw refused;
+                }
+            }
+        }
+        throw new ApiException(409, ClassicAction.NO_COMMAND,
+                "ricci is too old for drills. Upgrade the nodes, or use quorate drill in a shell.");
+    }
+
+    private Walks list(Exchange call) throws IOException, InterruptedException {
+        var cluster = clusters.of(call);
+        return Walks.joined(ask(cluster, cluster.bestFirst(), "walks" + details(call), Walks.class));
+    }
+
+    /** A node lacks the report of a walk that has ended while the node was away. */
+    private Walk find(Exchange call) throws IOException, InterruptedException {
+        var cluster = clusters.of(call);
+        String path = "walks/" + Walk.idOf(call.parameter("id")) + details(call);
+        var nodes = cluster.bestFirst();
+        try {
+            var known = ask(cluster, nodes.stream().limit(1).toList(), path, Walk[].class).getFirst();
+            if (known.length > 0) {
+                return known[0];
+            }
+        } catch (IOException | ApiException _) {
+            // The question to all nodes repeats it.
+        }
+        return ask(cluster, nodes, path, Walk[].class).stream().flatMap(Stream::of)
+                .max(Comparator.comparingLong(one -> one.summary().endedMs()))
+                .orElseThrow(() -> ApiException.notFound("drill or patch " + call.parameter("id")));
+    }
+
+    private String details(Exchange call) {
+        return "?details=" + guard.may(call, Permission.LOGS, call.parameter("cluster"));
+    }
+
+    /** Asks nodes at once, and returns the answers in their order. It fails unless there is one. */
+    private static <T> List<T> ask(Cluster cluster, List<String> nodes, String path, Class<T> type)
+            throws IOException, InterruptedException {
+        var answers = new ArrayList<T>();
+        var troubles = new ArrayList<String>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var asked : threads.invokeAll(nodes.stream()
+                    .<Callable<T>>map(node -> () -> cluster.on(node).getQuickly(path, type)).toList())) {
+                if (asked.state() == Future.State.SUCCESS) {
+                    answers.add(asked.resultNow());
+                } else if (!(asked.exceptionNow() instanceof ApiException refused && refused.status() == 404)) {
+                    troubles.add(asked.exceptionNow().getMessage());
+                }
+            }
+        }
+        if (answers.isEmpty()) {
+            throw Cluster.unanswered(nodes, troubles);
+        }
+        return answers;
+    }
+}
