@@ -15,7 +15,7 @@ public enum Advice {
             + " error."),
     ADD_MEMORY("NODE was short of memory. Limit what used it, or add some."),
     RELIEVE_HOST("The hypervisor of NODE was short of processor time. Reserve some for NODE."),
-    BRING_BACK("NODE is not back. Once it runs again, ask again: its own record may say more."),
+    BRING_BACK("Ask again once NODE is back: its own record may say more."),
     KEEP_CRASHES("Enable pstore or kdump on NODE, so that a kernel failure leaves a record.");
 
     private final String text;

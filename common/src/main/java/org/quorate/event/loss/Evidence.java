@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.event.ClusterEvent.HostProbed;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.ClusterEvent.Noticed;
+import org.quorate.event.ClusterEvent.PowerAsked;
 import org.quorate.event.incident.HistoryEvent;
 
 /** Shortens the events of a loss for a reader. */
@@ -25,6 +26,7 @@ final class Evidence {
             if (seen.add(switch (one.event()) {
                 case NodeSuspected sign -> List.of(sign.node(), sign.sign());
                 case HostProbed probed -> probed.answer();
+                case PowerAsked asked -> asked;
                 default -> one;
             })) {
                 evidence.add(one);

@@ -52,11 +52,12 @@ public record HistoryText(History history, ClockText times) {
     private static List<String> events(Incident incident) {
         var named = incident.all(ServiceChanged.class).map(ServiceChanged::service).distinct().limit(MOST_SERVICES)
                 .toList();
-        var shown = incident.events().stream().filter(one -> !(one.event() instanceof ServiceChanged change)
+        var events = Retelling.of(incident.events());
+        var shown = events.stream().filter(one -> !(one.event() instanceof ServiceChanged change)
                 || change.step().isFailure() || named.contains(change.service())).toList();
         var lines = new ArrayList<>(Table.lines(shown.stream().map(one -> row(one, incident.beganMillis())).toList()));
-        if (shown.size() < incident.events().size()) {
-            lines.add("  " + (incident.events().size() - shown.size()) + " steps of other services; --json lists them");
+        if (shown.size() < events.size()) {
+            lines.add("  " + (events.size() - shown.size()) + " steps of other services; --json lists them");
         }
         return lines;
     }

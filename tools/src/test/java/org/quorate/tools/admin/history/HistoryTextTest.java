@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 import org.quorate.event.ClusterEvent;
+import org.quorate.event.ClusterEvent.NodeSuspected;
+import org.quorate.event.ClusterEvent.NodeSuspected.Sign;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.ClusterEvent.ServiceChanged.Step;
 import org.quorate.event.incident.History;
@@ -48,6 +50,25 @@ class HistoryTextTest {
                 "  s1 was down for 2.5 s, and then ran on n2",
                 "  s2 has not run since");
         assertThat(lines.get(5)).contains("s2 failed to start on n3: no", "disk").doesNotContain("\033");
+    }
+
+    @Test
+    void aSignThatSeveralNodesHaveSeenAndAReasonAreToldOnce() {
+        events.add(new HistoryEvent(59_000, List.of("n2"), new NodeSuspected("n1", Sign.SILENT, 10_000, "")));
+        events.add(new HistoryEvent(59_200, List.of("n3"), new NodeSuspected("n1", Sign.SILENT, 10_100, "")));
+        add(60_000, new ClusterEvent.NodeLost("n1", 7, true));
+        add(60_100, new ServiceChanged("service:app", Step.STOPPING, "n2", false, 1, "db does not run"));
+        add(60_200, new ServiceChanged("service:app", Step.STOPPED, "n2", false, 2, "db does not run"));
+        add(61_000, new ServiceChanged("service:app", Step.START_FAILED, "n2", false, 3, "no disk"));
+        add(62_000, new ServiceChanged("service:app", Step.START_FAILED, "n3", false, 4, "no disk"));
+
+        assertThat(lines(History.of(events, List.of()))).containsSequence(
+                "    0.0 s  n2,n3  n1 has been silent for 10.0 s",
+                "    1.0 s  n2,n3  n1 was lost",
+                "    1.1 s  n2,n3  app is stopping on n2: db does not run",
+                "    1.2 s  n2,n3  app has stopped",
+                "    2.0 s  n2,n3  app failed to start on n2: no disk",
+                "    3.0 s  n2,n3  app failed to start on n3: no disk");
     }
 
     @Test
