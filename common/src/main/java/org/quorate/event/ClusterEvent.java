@@ -146,11 +146,18 @@ public sealed interface ClusterEvent {
      * @param before  what the devices said just before this run switched them. An earlier run may have caused an "off"
      * @param ordered whether a command such as {@code fence_node} ran the method, and not fenced
      * @param error   why it failed, in the agent's words
+     * @param stopped whether it was stopped before its result, as when its victim has rejoined
      */
     record FenceTried(String node, int level, String method, List<String> devices, DeviceKind kind, Power before,
-            boolean success, long tookMillis, boolean ordered, String error) implements Relayed {
+            boolean success, long tookMillis, boolean ordered, String error, boolean stopped) implements Relayed {
         public FenceTried {
             devices = List.copyOf(devices);
+        }
+
+        /** A run that has come to its result. */
+        public FenceTried(String node, int level, String method, List<String> devices, DeviceKind kind, Power before,
+                boolean success, long tookMillis, boolean ordered, String error) {
+            this(node, level, method, devices, kind, before, success, tookMillis, ordered, error, false);
         }
     }
 

@@ -78,6 +78,10 @@ public final class EventText {
     private static String attempt(FenceTried tried) {
         String method = "method " + tried.level()
                 + (tried.devices().isEmpty() ? "" : " (" + String.join(", ", tried.devices()) + ")");
+        if (tried.stopped()) {
+            return method + " was stopped after " + time(tried.tookMillis()) + ", and may have switched " + tried.node()
+                    + " by then";
+        }
         return method + (tried.success() ? " fenced " : " failed to fence ") + tried.node() + " in "
                 + time(tried.tookMillis()) + (tried.before() == Power.UNKNOWN ? ""
                         : "; it was " + EventKinds.nameOf(tried.before()) + " before")

@@ -89,4 +89,8 @@ final class AgentSequence {
         running.ifPresent(FenceAgentProcess::stop);
         notifyAll();
     }
+
+    synchronized boolean isStopped() {
+        return stopped;
+    }
 }

@@ -149,7 +149,8 @@ public final class MethodRun {
         return new ClusterEvent.FenceTried(victim, level, method,
                 devices.stream().map(FenceDevice::name).distinct().toList(), DeviceKinds.of(devices), foundPower,
                 outcome.success(), Duration.ofNanos(System.nanoTime() - beganNanos).toMillis(), byCommand,
-                outcome.success() ? outcome.warning().map(line -> victim + " " + line).orElse("") : outcome.why());
+                outcome.success() ? outcome.warning().map(line -> victim + " " + line).orElse("") : outcome.why(),
+                !outcome.success() && agents.isStopped());
     }
 
     /** After the run: the times of the calls with which it has cut the node off, for the margins. */

@@ -91,7 +91,8 @@ public final class Withheld {
             case ClusterEvent.NodeSuspected one ->
                     new ClusterEvent.NodeSuspected(one.node(), one.sign(), one.silentMillis(), text(one.detail()));
             case ClusterEvent.FenceTried one -> new ClusterEvent.FenceTried(one.node(), one.level(), "", List.of(),
-                    one.kind(), one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()));
+                    one.kind(), one.before(), one.success(), one.tookMillis(), one.ordered(), text(one.error()),
+                    one.stopped());
             case ClusterEvent.ServiceChanged one -> new ClusterEvent.ServiceChanged(one.service(), one.step(),
                     one.node(), one.instance(), one.version(), text(one.why()));
             case ClusterEvent.ConfigChanged one ->

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
+import org.quorate.event.EventText;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
 
@@ -203,6 +204,8 @@ class MethodRunTest {
         method.stop();
 
         assertThat(outcome.get(5, TimeUnit.SECONDS).line()).isEqualTo("fence_slow: stopped");
+        assertThat(EventText.of(method.event(1, "power", outcome.get(), false))).contains("was stopped after")
+                .doesNotContain("failed");
     }
 
     @Test

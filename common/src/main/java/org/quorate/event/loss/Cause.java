@@ -9,7 +9,7 @@ public enum Cause {
     PAUSED("stood still"),
     CUT_OFF("was cut off from the network"),
     KERNEL_FAILED("had a kernel failure"),
-    DAEMON_FAILED("had a cluster daemon fail"),
+    DAEMON_FAILED("lost a cluster daemon"),
     STORAGE_LOST("lost its storage"),
     STOP_FAILED("could not stop a service"),
     ORDERED("was taken out by an order"),
