@@ -10,7 +10,7 @@ import { newIdentity, simulate } from './agents.mjs';
 const [executablePath, token] = process.argv.slice(2);
 const ORIGIN = 'https://127.0.0.1:8084';
 const password = 'benchmark password';
-const onNode = (line) => execFileSync('sh', ['/run/quorate-site/ground/site.sh', 'enter', 'am1', 'sh', '-c', line]);
+const onNode = (line) => execFileSync('sh', ['/run/quorate-site/ground/site.sh', 'enter', 'node1', 'sh', '-c', line]);
 const pss = (rollup) => `${Math.round(/Pss:\s+(\d+)/.exec(rollup)[1] / 1024)} MiB PSS`;
 const luciPid = Number(readFileSync('/run/console/run/cluster/luci.pid'));
 const luci = `/proc/${luciPid}`;
@@ -34,13 +34,13 @@ const newPage = (storageState) =>
 const page = await newPage();
 page.setDefaultTimeout(240_000);
 await page.request.post('/api/v1/setup', { data: { token, user: 'admin', password } });
-await page.goto('/c/AMHA');
+await page.goto('/c/shop');
 await page.getByText('All is well').waitFor();
 const login = await page.context().storageState();
 
 await sample('overview in a new browser profile', 5, async () => {
   const cold = await newPage(login);
-  await cold.goto('/c/AMHA', { waitUntil: 'commit' });
+  await cold.goto('/c/shop', { waitUntil: 'commit' });
   const ms = await (
     await cold.waitForFunction(() => document.querySelector('.board') && performance.now())
   ).jsonValue();
@@ -69,7 +69,7 @@ async function untilShown(round, action) {
 }
 
 await sample('start of clusvcadm on a node until the page shows it', 10, (round) =>
-  untilShown(round, () => Number(onNode(`date +%s%3N; clusvcadm -q ${round % 2 ? '-U' : '-Z'} AMHA`))),
+  untilShown(round, () => Number(onNode(`date +%s%3N; clusvcadm -q ${round % 2 ? '-U' : '-Z'} web`))),
 );
 console.log('ricci:', pss(onNode('cat /proc/$(cat /run/cluster/ricci.pid)/smaps_rollup')));
 console.log('luci with one page:', luciMemory());
@@ -80,8 +80,8 @@ const write = (method, path, data) =>
   page.request.fetch('/api/v1' + path, { method, headers, data, failOnStatusCode: true });
 
 const { agents, change } = await simulate(
-  (await read('/clusters/AMHA/state')).status,
-  await read('/clusters/AMHA/forms'),
+  (await read('/clusters/shop/state')).status,
+  await read('/clusters/shop/forms'),
 );
 for (const agent of Object.values(agents)) await write('POST', '/agents/enrol', agent);
 await write('POST', '/import', { agents });

@@ -96,6 +96,8 @@ slot() {
     conf=$(cat $here/conf)
     disk=$here/$name/disk
     mkdir -p $disk/etc/cluster $disk/usr/sbin $disk/var/log
+    # A site may name another one in the file "like", and have only the files that differ.
+    [ ! -e "$conf/like" ] || cp -R --preserve=mode "$conf/../$(cat "$conf/like")/disk/." $disk
     cp -R --preserve=mode "$conf/disk/." $disk
     echo "$name" > $disk/etc/hostname
     # All blades share this machine's processors, so ricci starts only where a console is wanted.

@@ -17,7 +17,7 @@ public final class Demo {
     public static void main(String[] words) throws IOException {
         List<String> wishes = List.of(words);
         boolean keep = wishes.contains("--keep") || wishes.contains("up");
-        Site.Plan plan = Site.Plan.amha(
+        Site.Plan plan = Site.Plan.shop(
                 Path.of(System.getProperty("quorate.source", Site.Plan.INSTALLED.toString())));
         int status = 1;
         try (Site site = Site.build(plan)) {
@@ -39,7 +39,7 @@ public final class Demo {
             Runtime.getRuntime().removeShutdownHook(closing);
             if (keep) {
                 site.leave();
-                System.out.println("The demo is running: ./quorate shell am1 enters it, ./quorate down stops it.");
+                System.out.println("The demo is running: ./quorate shell node1 enters it, ./quorate down stops it.");
                 System.exit(status);
             }
         } catch (IllegalStateException | IOException refused) {

@@ -21,11 +21,11 @@ record DemoConsole(Site site, Path tree) {
             String fingerprint = blade.run(START, "sh", "-ec", "echo \"$0\" > /tmp/luci; ricci_admin trust /tmp/luci;"
                     + " rm /etc/default/cman; /etc/init.d/ricci start >&2; ricci_admin fingerprint",
                     certificate).text().strip();
-            atClient("luci_admin", "connect", "AMHA", "amcluster" + blade.number(),
+            atClient("luci_admin", "connect", "shop", blade.name(),
                     "192.168.100." + (20 + blade.number()), fingerprint);
         }
         atClient("luci");
-        out.println("Console: https://127.0.0.1:" + ConsoleRelay.start(site.client()) + "/c/AMHA");
+        out.println("Console: https://127.0.0.1:" + ConsoleRelay.start(site.client()) + "/c/shop");
         out.println(atClient("luci_admin", "init").strip());
         out.println("The certificate is self-signed.");
     }

@@ -12,11 +12,11 @@ import org.quorate.demo.site.Client;
 import org.quorate.demo.site.Site;
 
 /**
- * The demo's chapters: a node loses its power, a daemon dies, and an administrator moves the service back and asks
+ * The demo's chapters: a node loses its power, a daemon dies, and an administrator moves web back and asks
  * why. Each step waits for what a person could observe: an answer by HTTP, a command's output or a line of a log.
  */
 final class Story {
-    private static final String SERVICE = "192.168.100.18";
+    private static final String ADDRESS = "192.168.100.18";
     /** On a loaded machine each step takes several times as long as usual. Only a failure waits this long. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
@@ -33,14 +33,14 @@ final class Story {
 
     /** Plays all chapters on nodes that have just been switched on; false if a step did not happen. */
     boolean play() throws IOException {
-        try (Client client = new Client(site.client(), SERVICE)) {
+        try (Client client = new Client(site.client(), ADDRESS)) {
             Blade first = start(client);
             Blade second = other(first);
             cutPower(client, first, second);
             killDaemon(client, first, second);
             moveBack(client, second, first);
-            askWhy(second, first);
             narrator.summary();
+            askWhy(second, first);
             return true;
         } catch (TimeoutException missing) {
             narrator.say("FAILED: timed out waiting for " + missing.getMessage());
@@ -55,32 +55,35 @@ final class Story {
 
     private Blade start(Client client) throws TimeoutException {
         begin("Two nodes start");
-        narrator.say("The cluster calls am1 and am2 amcluster1 and amcluster2. They share a power switch.");
-        narrator.say("A client keeps asking a web server at " + SERVICE + ", which one of them is to run.");
+        narrator.say("node1 and node2 form the cluster shop, and share a power switch.");
+        narrator.say("One of them is to run the service web: a web server at " + ADDRESS + ".");
+        narrator.say("A client keeps asking that address.");
         Client.Seen first = client.await(began, Client.Seen::answered, LIMIT)
                 .orElseThrow(() -> new TimeoutException("the service to answer"));
         Blade owner = site.blade(first.who());
-        event(first.nanos(), "The service answers from " + owner + ".");
+        event(first.nanos(), "web answers from " + owner + ".");
         awaitManager(owner, other(owner));
         await("the first test of the fence devices",
                 () -> other(owner).run("test", "-e", "/var/lib/cluster/fenced.devices").success());
         event(System.nanoTime(), other(owner) + " has tested the power switch, and is ready to take over.");
         show(owner, "quorate status");
-        show(owner, "quorate check");
+        narrator.say("");
+        narrator.say("The cluster can tell beforehand what a failure would do:");
+        show(owner, "quorate check --if-down " + owner);
         return owner;
     }
 
     private void cutPower(Client client, Blade victim, Blade survivor) throws TimeoutException {
         var steps = new LinkedHashMap<String, String>();
-        steps.put(survivor + " has missed the heartbeats of " + victim + ". It must be sure before it takes over.",
-                "cmand .*epoch .*" + node(victim) + " failed");
-        steps.put(survivor + " has waited for its turn, and fences " + victim + " through the power switch.",
-                "fenced .*fencing node " + node(victim));
-        steps.put(victim + " is confirmed off, so it cannot be running the service.",
-                "cmand .*" + node(victim) + " (is fenced|needs no fencing)");
-        steps.put(survivor + " takes over the service.", "rgmanager .*(Taking over|Starting stopped) service");
-        steps.put(survivor + " has added the service's address, and starts the web server.",
-                "rgmanager .*added " + SERVICE);
+        steps.put(survivor + " misses the heartbeats of " + victim + ", which might still run web.",
+                "cmand .*epoch .*" + victim + " failed");
+        steps.put(survivor + " fences " + victim + ": it tells the power switch to turn it off.",
+                "fenced .*fencing node " + victim);
+        steps.put(victim + " is confirmed off, so web cannot run twice.",
+                "cmand .*" + victim + " (is fenced|needs no fencing)");
+        steps.put(survivor + " takes over web.", "rgmanager .*(Taking over|Starting stopped) service");
+        steps.put(survivor + " has added the address, and starts the web server.",
+                "rgmanager .*added " + ADDRESS);
         begin(victim + " loses its power");
         Client.Seen back;
         try (LogWatch watch = new LogWatch(survivor, steps, narrator::event)) {
@@ -88,20 +91,23 @@ final class Story {
             back = answerFrom(client, survivor);
             await("the log lines of the failover", () -> watch.missing().isEmpty());
         }
-        event(back.nanos(), "The service answers from " + survivor + ".");
+        event(back.nanos(), "web answers from " + survivor + ".");
         narrator.clientWaited(Duration.ofMillis(client.silenceMillis(back)));
+        narrator.say(survivor + " did not fence at once. The nodes of a pair take turns, so that after a");
+        narrator.say("broken cable they do not switch each other off.");
         show(survivor, "quorate status");
 
         begin("An administrator switches " + victim + " on again");
         victim.powerOn();
         awaitManager(survivor, victim);
-        event(System.nanoTime(), victim + " has rejoined. The service stays on " + survivor + ".");
+        event(System.nanoTime(), victim + " has rejoined. web stays on " + survivor + ".");
     }
 
     private void killDaemon(Client client, Blade victim, Blade owner) throws TimeoutException {
         begin("The membership daemon of " + victim + " is killed");
+        narrator.say(victim + " runs no service, but it no longer obeys the cluster. So it is rebooted.");
         var noticed = Map.of(owner + " has noticed, without waiting for a timeout.",
-                "cmand .*epoch .*" + node(victim) + " failed");
+                "cmand .*epoch .*" + victim + " failed");
         try (LogWatch watch = new LogWatch(owner, noticed, narrator::event)) {
             victim.signal("cmand", "KILL");
             await("the failure of cmand to be detected", () -> watch.missing().isEmpty());
@@ -116,20 +122,20 @@ final class Story {
     }
 
     private void moveBack(Client client, Blade from, Blade to) throws TimeoutException {
-        begin("An administrator moves the service back to " + to);
+        begin("An administrator moves web back to " + to);
         narrator.say("The commands of Red Hat Cluster Suite work as well.");
-        narrator.say("[root@" + to + "]# clusvcadm -r AMHA -m " + node(to));
-        to.run(LIMIT, "clusvcadm", "-r", "AMHA", "-m", node(to)).out().lines().forEach(narrator::say);
+        narrator.say(to + "# clusvcadm -r web -m " + to);
+        to.run(LIMIT, "clusvcadm", "-r", "web", "-m", to.name()).out().lines().forEach(narrator::say);
         Client.Seen there = answerFrom(client, to);
-        event(there.nanos(), "The service has stopped on " + from + ", and answers from " + to + ".");
+        event(there.nanos(), "web has stopped on " + from + ", and answers from " + to + ".");
         narrator.clientWaited(Duration.ofMillis(client.silenceMillis(there)));
         show(to, "clustat");
     }
 
     private void askWhy(Blade asked, Blade victim) {
         begin("Why was " + victim + " rebooted?");
-        narrator.say("Nobody has told the cluster what was done to it. Any member answers from the nodes' records.");
-        show(asked, "quorate node why " + node(victim));
+        narrator.say("The demo has not told the cluster what it did. The nodes' own records show it:");
+        show(asked, "quorate node why " + victim);
     }
 
     private void begin(String title) {
@@ -142,7 +148,7 @@ final class Story {
     }
 
     private void show(Blade blade, String command) {
-        narrator.transcript("[root@" + blade + "]# " + command,
+        narrator.transcript(blade + "# " + command,
                 blade.run("env", "COLUMNS=76", "sh", "-c", command).out());
     }
 
@@ -152,7 +158,7 @@ final class Story {
     }
 
     private static void awaitManager(Blade asked, Blade awaited) throws TimeoutException {
-        String name = "name=\"" + node(awaited) + "\"";
+        String name = "name=\"" + awaited + "\"";
         await("rgmanager on " + awaited, () -> asked.run("clustat", "-x").out().lines()
                 .anyMatch(line -> line.contains(name) && line.contains(" rgmanager=\"1\"")));
     }
@@ -169,10 +175,5 @@ final class Story {
 
     private Blade other(Blade blade) {
         return site.blades().stream().filter(one -> one != blade).findFirst().orElseThrow();
-    }
-
-    /** The cluster's name for a blade, which is that of its cluster interface. */
-    private static String node(Blade blade) {
-        return "amcluster" + blade.number();
     }
 }

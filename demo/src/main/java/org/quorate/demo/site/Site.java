@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The reference site, standing: blades {@code am1}, {@code am2}, ... (off at first), the management module at
+ * The reference site, standing: the blades (off at first), the management module at
  * 192.168.110.47 and a client at 192.168.100.2. Closing it leaves nothing behind.
  */
 public final class Site implements AutoCloseable {
@@ -29,19 +29,35 @@ public final class Site implements AutoCloseable {
      * @param blades        how many blades, from 1 to 14
      * @param claim         the folder that says that a site stands, for those who want to enter or end it
      * @param userNamespace whether to become root by a user namespace instead of being it
+     * @param namePrefix    a blade's host name is this and its number
      */
-    public record Plan(Path home, Path tree, Path disks, int blades, Path claim, boolean userNamespace) {
+    public record Plan(Path home, Path tree, Path disks, int blades, Path claim, boolean userNamespace,
+            String namePrefix) {
         /** The home of an installed system, which has the script and the disks in {@code site}. */
         public static final Path INSTALLED = Path.of("/usr/share/quorate");
 
-        /** A plan for the site as its administrator left it. */
+        /** A plan with the blades {@code am1}, {@code am2}, ... */
+        public Plan(Path home, Path tree, Path disks, int blades, Path claim, boolean userNamespace) {
+            this(home, tree, disks, blades, claim, userNamespace, "am");
+        }
+
+        /** A plan for the AMHA example as its administrator left it. */
         public static Plan amha(Path home) {
+            return pair(home, "amha", "am");
+        }
+
+        /** A plan for the demo's cluster, in which the host names are the node names. */
+        public static Plan shop(Path home) {
+            return pair(home, "shop", "node");
+        }
+
+        private static Plan pair(Path home, String disks, String namePrefix) {
             boolean root = System.getProperty("user.name").equals("root");
             Path claim = root ? Path.of("/run/quorate-site")
                     : Path.of(System.getProperty("java.io.tmpdir"), "quorate-site-" + System.getProperty("user.name"));
             claim = Path.of(System.getProperty("quorate.claim", claim.toString()));
             Path tree = home.equals(INSTALLED) ? Path.of("/") : home.resolve("dist/target/root");
-            return new Plan(home, tree, sites(home).resolve("amha"), 2, claim, !root);
+            return new Plan(home, tree, sites(home).resolve(disks), 2, claim, !root, namePrefix);
         }
 
         private static Path sites(Path home) {
@@ -49,11 +65,11 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    private Site(SiteNamespaces ground, SiteLock claim, int blades) throws IOException {
+    private Site(SiteNamespaces ground, SiteLock claim, Plan plan) throws IOException {
         this.ground = ground;
         this.claim = claim;
-        IntStream.rangeClosed(1, blades).forEach(n -> {
-            String name = "am" + n;
+        IntStream.rangeClosed(1, plan.blades()).forEach(n -> {
+            String name = plan.namePrefix() + n;
             ground.ask("slot", name, Integer.toString(n)).text();
             this.blades.put(name, new Blade(ground, name, n));
         });
@@ -78,7 +94,7 @@ public final class Site implements AutoCloseable {
             ground = SiteNamespaces.lay(Plan.sites(plan.home()).resolve("site.sh"), plan.tree(), plan.disks(),
                     plan.userNamespace());
             claim.write(ground.holder(), ground.pid(), plan.userNamespace());
-            return new Site(ground, claim, plan.blades());
+            return new Site(ground, claim, plan);
         } catch (IOException | RuntimeException e) {
             if (ground != null) {
                 ground.close();
