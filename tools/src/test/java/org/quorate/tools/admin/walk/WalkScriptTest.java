@@ -98,6 +98,17 @@ class WalkScriptTest {
     }
 
     @Test
+    void noLineBeginsAfterAnAbortHasOvertakenIt() throws Exception {
+        leave("command", "echo ran >> runs");
+        leave("only-if", "echo ran >> runs");
+
+        assertThat(statusOf(work("end"))).isEqualTo("unbegun");
+
+        assertThat(List.of(work("run"), work("only-if"))).map(WalkScriptTest::statusOf).containsOnly("143");
+        assertThat(root.resolve("runs")).doesNotExist();
+    }
+
+    @Test
     void nothingRunsThatRootHasNotLeftOnTheNode() throws Exception {
         assertThat(List.of(work("run"), work("only-if"))).map(WalkScriptTest::statusOf).containsOnly("missing");
     }
