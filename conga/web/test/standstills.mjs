@@ -169,7 +169,11 @@ async function endsAStopThatKeepsFailing() {
     sh(2, '! clusvcadm -s shop'),
   );
   await see(/stop.*till/, alarm);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const seat = page.locator('.seat', { hasText: 'may still be running' });
+  assert.equal(await seat.evaluate((one) => one.scrollWidth - one.clientWidth), 0);
   await inspectInBothLanguages('failed-stop');
+  await page.setViewportSize({ width: 1360, height: 800 });
   await confirm('Stop', alarm);
   await press('Dismiss');
   await press('It is stopped…', alarm);
@@ -210,6 +214,8 @@ async function offersAMinorityNothingThatStopsTheOthers() {
 }
 
 async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
+  // The dead switch costs its login timeout of 60 s once, however many nodes it serves.
+  page.setDefaultTimeout(100_000);
   await powerSwitch(1, false);
   for (const number of [2, 3]) await request('off', number);
   await open('Overview');
@@ -217,9 +223,12 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
   await see('This switches off amcluster2, amcluster3.');
   await inspectInBothLanguages('override');
   await fill({ 'I have seen that amcluster2 has no power': true, 'I have seen that amcluster3 has no power': true });
+  // The order asks the switch again, and then fenced tries it.
+  page.setDefaultTimeout(180_000);
   await timed({ machine: 1, daemon: 'fenced', line: 'method 1 failed' }, 'method 1 failed', () =>
     answer({ 'Type days to confirm': 'days' }, 'Switch them off and go on'),
   );
+  page.setDefaultTimeout(45_000);
   await inspectInBothLanguages('not-fenced');
   assert.equal(await request('owners'), '[]');
   for (const name of ['amcluster2', 'amcluster3']) {

@@ -3,15 +3,13 @@ package org.quorate.essential;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 
 /** The hosts that cluster.conf names: nodes, their second links, fence devices and the arbiter. */
 final class ClusterHosts {
-    /** The parameters in which fence agents take their device's address. */
-    private static final List<String> DEVICE_ADDRESS = List.of("ipaddr", "ip", "hostname");
-
     /**
      * One host.
      *
@@ -49,7 +47,7 @@ final class ClusterHosts {
 
     /** With port_as_ip, an agent takes the plug for the address. Other plugs are names, which must not be looked up. */
     private static Stream<String> addresses(Element device) {
-        return Stream.concat(DEVICE_ADDRESS.stream().flatMap(name -> device.attribute(name).stream()),
+        return Stream.concat(FenceDevice.ADDRESS_PARAMETERS.stream().flatMap(name -> device.attribute(name).stream()),
                 Stream.of("port", "plug").flatMap(name -> device.attribute(name).stream())
                         .filter(plug -> Claim.address(plug).isPresent()));
     }

@@ -14,6 +14,9 @@ import org.quorate.config.xml.Setting;
  * @param shared what the {@code fencedevice} says, without its name, in document order
  */
 public record FenceDevice(String name, String agent, List<Setting> own, List<Setting> shared) {
+    /** The parameters in which fence agents take their device's address. */
+    public static final List<String> ADDRESS_PARAMETERS = List.of("ipaddr", "ip", "hostname");
+
     /** Their {@code status} says "off" for a suspended or sleeping machine, and their {@code on} resumes it. */
     private static final Set<String> CALL_SUSPENDED_OFF = Set.of("fence_amt", "fence_amt_ws", "fence_nutanix_ahv",
             "fence_ovm", "fence_skalar", "fence_vbox", "fence_virsh", "fence_vmware", "fence_vmware_rest",
@@ -72,6 +75,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     public FenceDevice plug() {
         return new FenceDevice(name, agent, own.stream()
                 .filter(setting -> !List.of("action", "option").contains(setting.name())).toList(), shared);
+    }
+
+    /** The host that the agent connects to, if a parameter names it as such. */
+    public Optional<String> address() {
+        return ADDRESS_PARAMETERS.stream().flatMap(parameter -> setting(parameter).stream()).findFirst();
     }
 
     /** A setting as the agent sees it: of two alike the last counts, so that the shared one wins (fenced(8)). */

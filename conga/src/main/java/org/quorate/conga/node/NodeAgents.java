@@ -23,8 +23,8 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.AgentMetadata;
 import org.quorate.fencing.DeviceCheck;
+import org.quorate.fencing.DeviceQueries;
 import org.quorate.fencing.ReservationKey;
-import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.TestReport;
 import org.quorate.metadata.AgentDescription;
 import org.quorate.system.Paths;
@@ -114,15 +114,14 @@ public final class NodeAgents {
         var answers = new ArrayList<Power>();
         var cluster = ClusterConfig.read(config.bytes()).orRefuse("cluster.conf");
         var tested = new TestReport();
-        for (var node : ReservationKey.complete(cluster)) {
-            for (var device : node.methods().stream().flatMap(method -> method.devices().stream())
-                    .filter(one -> one.name().equals(test.device())).toList()) {
-                var answer = new StatusCheck(fence, node.name()).ask(device);
-                tested.add(node.name(), answer);
-                answers.add(new Power(node.name(), answer.state().name().toLowerCase(Locale.ROOT),
-                        scrub.apply(answer.why())));
-            }
-        }
+        var queries = ReservationKey.complete(cluster).stream().flatMap(node -> node.methods().stream()
+                .flatMap(method -> method.devices().stream()).filter(one -> one.name().equals(test.device()))
+                .map(device -> new DeviceQueries.Query(node.name(), device))).toList();
+        new DeviceQueries(fence).ask(queries).forEach((query, answer) -> {
+            tested.add(query.node(), answer);
+            answers.add(new Power(query.node(), answer.state().name().toLowerCase(Locale.ROOT),
+                    scrub.apply(answer.why())));
+        });
         tested.send(paths, "ricci");
         if (answers.isEmpty()) {
             var device = cluster.fenceDevices().stream().filter(one -> one.name().equals(test.device())).findFirst()
