@@ -1,7 +1,7 @@
 // luci and two bare machines: from nothing to a running service by the start page, in Chinese, with a wrong password.
 import assert from 'node:assert/strict';
 import { inspect, page, request, scenario } from './browser.mjs';
-import { fill, heading, open, press, row, see } from './controls.mjs';
+import { answer, dialog, fill, heading, open, press, row, see } from './controls.mjs';
 import { enrolAll, PASSWORD, sh } from './console.mjs';
 import { watchForEnglish } from './english.mjs';
 
@@ -79,6 +79,30 @@ async function showsTheRecordAndTheMarginsInChinese() {
   await inspect('margins-zh');
 }
 
+/** The draft has the right password. The service must stay for five minutes, so only the abort can end the drill. */
+async function startsAndAbortsADrillInChinese() {
+  const before = await request('owners');
+  await open('审阅');
+  await press('应用');
+  await see('版本 3 已应用。');
+  await press('知道了');
+  await open('概览');
+  await heading('一切正常');
+  await open('概览', '前往演练');
+  await press('查看计划… 服务演练');
+  await fill({ hold: '300s' }, dialog);
+  await see(/^在 amcluster\d 上运行 web$/, dialog);
+  await answer({}, '开始演练');
+  await see(/^第 1 步，共 2 步/);
+  await row(/^web [\d.]+ (毫)?秒 amcluster\d → amcluster\d$/);
+  await press('中止…');
+  await answer({}, '中止');
+  await see('已中止', page.locator('.title'));
+  await row(/^2\. 将 web 迁回 amcluster\d 通过/);
+  assert.equal(await request('owners'), before);
+  await inspect('drill-zh', true);
+}
+
 const sawNoEnglish = () => assert.deepEqual([...english], []);
 
 await scenario(
@@ -86,5 +110,6 @@ await scenario(
   followsTheStartPage,
   warnsOfTheCheckByFencedUntilTheDraftChangesTheDevice,
   showsTheRecordAndTheMarginsInChinese,
+  startsAndAbortsADrillInChinese,
   sawNoEnglish,
 );

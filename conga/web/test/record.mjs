@@ -40,6 +40,16 @@ async function drawsTheMarginsOnAPhone() {
   await page.setViewportSize({ width: 1360, height: 800 });
 }
 
+async function fitsTheCertificateOnAPhone() {
+  const before = page.url();
+  await page.setViewportSize({ width: 375, height: 800 });
+  await page.goto(new URL('/certificate', before).href);
+  await see('Issued to');
+  await inBothLanguages('record/certificate');
+  await page.setViewportSize({ width: 1360, height: 800 });
+  await page.goto(before);
+}
+
 async function showsAViewerTheCauseAndNoUser() {
   await becomeA('VIEWER', 'vera');
   await open('Activity', 'amcluster3 lost its power');
@@ -55,5 +65,6 @@ await scenario(
   explainsAPowerCut,
   keepsTheRouteOfStates,
   drawsTheMarginsOnAPhone,
+  fitsTheCertificateOnAPhone,
   showsAViewerTheCauseAndNoUser,
 );

@@ -20,6 +20,8 @@ async function showsReplicasAndTheirFollower() {
   await inBothLanguages('ties/topology');
   await open('Nodes');
   for (const number of [1, 2, 3]) await row(new RegExp(`amcluster${number} member [1-3] `));
+  await open('Settings');
+  await see('Change logging settings');
   await open('Resources');
   await row(/^front Init script pair/);
   await open('Services');

@@ -18,7 +18,7 @@ function AbsentNodes() {
     return result.data.blockedBy.length ? <Refusal plan={result.data} /> : <Override plan={result.data} />;
   return (
     <Dialog title={t('The absent nodes')}>
-      <p>{t('Their fence devices are asked for the power. Nothing is switched.')}</p>
+      <p>{t('Their fence devices are asked for the power. Nothing is switched. A silent device takes a minute.')}</p>
       {result ? <Note tone="error">{result.message}</Note> : <Waiting />}
     </Dialog>
   );

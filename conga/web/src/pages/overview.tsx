@@ -127,14 +127,14 @@ function Notices({ all }: { all: Problem[] }) {
         {shown.map((one) => (
           <li>
             <a href={link(...one.page)}>{one.title}</a>
-            {one.cause && <p class="help">{one.cause}</p>}
+            <Cause text={one.cause} />
             <p class="help">
               {one.acceptedUntilMs ? (
                 <>
                   {t('Accepted until {0}:', formatTime(one.acceptedUntilMs))} <code>{one.acceptedReason}</code>
                 </>
               ) : (
-                one.remedy
+                <Remedy text={one.remedy} />
               )}
             </p>
             <CommandButton commands={[one.command]} />
@@ -173,14 +173,26 @@ function ActiveVersion({ status }: { status: Status }) {
   );
 }
 
+/** In Chinese, a command ends with the Latin letters, so it can be set as code. */
+function Remedy({ text }: { text: string }) {
+  const parts = /\p{Script=Han}/u.test(text) ? text.split(/((?:quorate|[a-z]+_[a-z]+)(?: [!-~]+)+)/) : [text];
+  return <>{parts.map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>;
+}
+
+/** The words of a daemon or an agent, which are not translated. */
+const Cause = ({ text }: { text: string }) =>
+  text ? (
+    <p class="cause">
+      <code>{text}</code>
+    </p>
+  ) : null;
+
 export const Explained = ({ cause, remedy, sinceMs, seenBy }: Problem) => (
   <>
-    <p>{remedy}</p>
-    {cause && (
-      <p class="cause">
-        <code>{cause}</code>
-      </p>
-    )}
+    <p>
+      <Remedy text={remedy} />
+    </p>
+    <Cause text={cause} />
     <p class="help">
       <Age ms={sinceMs} /> {seenBy && `· ${t('Seen from')} ${seenBy}`}
     </p>
