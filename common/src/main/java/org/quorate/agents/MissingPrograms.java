@@ -22,7 +22,8 @@ import org.quorate.wire.internal.Obstacle;
 
 /**
  * Programs that a cluster.conf needs and this machine lacks: resource agents, fence agents, the files of scripts, and
- * devices. Only services that the node may run count, and of them only what no other resource brings with it.
+ * devices. Only services that the node may run count, and of them only what no other resource brings with it. A script
+ * also needs its {@link StatusAction}.
  */
 public final class MissingPrograms {
     /** Types that bring no device and no files outside their mount point to the node that starts them. */
@@ -69,7 +70,10 @@ public final class MissingPrograms {
             var index = new RmIndex(rm);
             for (Element service : rm.children()) {
                 if (List.of("service", "vm").contains(service.name()) && index.runsOn(node, service)) {
-                    ofService(index.parts(service), mounts, known, true).forEach(missing::putIfAbsent);
+                    var parts = index.parts(service);
+                    ofService(parts, mounts, known, true).forEach(missing::putIfAbsent);
+                    // Such a service can run, so this is no lack that would keep it from a node.
+                    withoutStatus(parts, mounts, StatusAction.IGNORED, "checks cannot tell whether it runs", missing);
                 }
             }
         }
@@ -120,7 +124,26 @@ public final class MissingPrograms {
             file.filter(_ -> part.name().equals("script"))
                     .ifPresent(path -> unixVersion(path.toString(), part, missing));
         }
+        withoutStatus(parts, mounts, StatusAction.REFUSED, "every check would fail", missing);
         return missing;
+    }
+
+    private static void withoutStatus(List<Element> parts, ClusterMounts mounts, StatusAction kind, String effect,
+            Map<String, String> missing) {
+        if (switchesOffACheck(parts)) {
+            return;
+        }
+        scripts(parts).forEach(part -> scriptFile(part, mounts).filter(path -> StatusAction.of(path) == kind)
+                .ifPresent(path -> missing.putIfAbsent("status action in " + path + " (" + effect + "; add one)",
+                        called(part))));
+    }
+
+    /** The action may stand in a shared resource or in the reference to it, so any in the service counts. */
+    private static boolean switchesOffACheck(List<Element> parts) {
+        return parts.stream().flatMap(part -> Stream.concat(Stream.of(part), part.children("action")))
+                .anyMatch(one -> one.name().equals("action")
+                        && one.attribute("name", "").matches("(?i)status|monitor")
+                        && one.attribute("interval", "1").matches("[^1-9]*"));
     }
 
     /** The scripts of a service that are there, but cannot be run. */

@@ -17,10 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.ClusterConfig;
 import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.system.Paths;
 
 /** Findings about programs that cluster.conf names and a machine lacks. */
 class MissingProgramsTest {
@@ -127,6 +129,30 @@ class MissingProgramsTest {
                 new AgentCatalogue(List.of(folder)));
         assertThat(programs.of(file(use.replace("@", folder + "/job")).root().orElseThrow(), Optional.empty()))
                 .anyMatch(line -> line.startsWith("Unix version of " + folder + "/job (the first line ends"));
+    }
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+        # the last branch | in the resource                      | the finding                        | a lack
+          *) exit 1       |                                      | every check would fail             | true
+          *) echo usage   |                                      | checks cannot tell whether it runs | false
+          status) pidof x |                                      |                                    | false
+          *) exit 1       | <action name='status' interval='0'/> |                                    | false
+          *) exit 1       | <action name='status' interval='9'/> | every check would fail             | true
+        """)
+    void namesAScriptWithoutStatus(String branch, String inside, String effect, boolean lack) throws IOException {
+        program("job", "#!/bin/sh\ntouch $0.ran\ncase $1 in start) ;; stop) ;; " + branch + " ;; esac\n");
+        var script = machine.resolve("job");
+        var root = file("<rm><resources><script name='w' file='" + script + "'>" + (inside == null ? "" : inside)
+                + "</script></resources><service name='s'><script ref='w'/></service></rm>").root().orElseThrow();
+        var programs = new MissingPrograms(new InstalledAgents(machine.resolve("cluster")),
+                new OcfFolder(machine.resolve("ocf")), new AgentCatalogue(List.of()));
+
+        assertThat(programs.of(root, Optional.empty())).isEqualTo(effect == null ? List.of()
+                : List.of("status action in " + script + " (" + effect + "; add one) for script \"w\" (line 1)"));
+        assertThat(Inspection.of(ClusterConfig.despiteErrors(root), "a", new Paths(machine), programs).lacks())
+                .hasSize(lack ? 1 : 0);
+        assertThat(machine.resolve("job.ran")).doesNotExist();
     }
 
     /** A search of all services or resources for each service would take a minute. */
