@@ -131,6 +131,7 @@ public final class Daemon {
         } catch (StartFailure cause) {
             var failure = reworded.apply(cause);
             failure.getMessage().lines().forEach(LOG::error);
+            SystemLog.notifyFailure(context.name() + ": " + failure.getMessage());
             // Without a launcher that listens the person at the terminal must see it.
             if (!report(failure.getMessage().lines()
                     .map(line -> "error " + failure.status().number() + " " + line)

@@ -68,6 +68,11 @@ public final class SystemLog {
         tell("READY=1\nMAINPID=" + ProcessHandle.current().pid());
     }
 
+    /** Tells systemd why this service cannot start. {@code systemctl status} and the init scripts show the line. */
+    public static void notifyFailure(String cause) {
+        tell("STATUS=" + cause.replace('\n', ' '));
+    }
+
     /** Gives this service ten more seconds to start; says whether systemd waits for it at all. */
     public static boolean extendStart() {
         return tell("EXTEND_TIMEOUT_USEC=10000000");

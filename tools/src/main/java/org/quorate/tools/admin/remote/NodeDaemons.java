@@ -6,18 +6,28 @@ import java.util.stream.Collectors;
 
 /** Starts and stops the daemons of nodes, by systemd or else by the init scripts. */
 public record NodeDaemons(NodeSteps steps) {
+    /** systemctl only says where to look for the cause. Release 0.5.0 lacks the file. */
+    private static final String START_UNIT = """
+            start_or_explain() {
+                systemctl start "$@" && return
+                functions=/usr/lib/quorate/quorate-functions
+                if [ -r $functions ]; then (set +e; . $functions; explain_start "$1") >&2; fi
+                exit 1
+            }
+            """;
     /** Without fenced, which would fence a node that is slow to start or fails to. */
-    private static final String JOIN = """
+    private static final String JOIN = START_UNIT + """
             if [ -d /run/systemd/system ]; then
-                systemctl start ccsd && systemctl start --job-mode=ignore-dependencies cmand
+                start_or_explain ccsd.service
+                start_or_explain cmand.service --job-mode=ignore-dependencies
             else
                 /etc/init.d/ccsd start && { cman_tool status >/dev/null 2>&1 || cman_tool join; }
             fi
             """;
-    private static final String START = """
+    private static final String START = START_UNIT + """
             set -e
             if [ -d /run/systemd/system ]; then
-                systemctl start quorate.target
+                start_or_explain quorate.target
             else
                 /etc/init.d/cman start
                 /etc/init.d/rgmanager start
