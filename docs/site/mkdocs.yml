@@ -4,6 +4,7 @@ docs_dir: pages
 use_directory_urls: false
 hooks: [checks.py, search_index.py]
 plugins: [search]
+extra_css: [manual.css]
 
 theme:
   name: material

@@ -49,6 +49,17 @@ class TypedSectionsTest {
         assertThat(found.keySet()).filteredOn(call -> !found.get(call)).as("sections without commands").isEmpty();
     }
 
+    @Test
+    void omissionsInShownOutputStandAlone() throws IOException {
+        var shown = new ArrayList<String>();
+        for (Path file : files(DOCS, ".md")) {
+            Page.of(file.toString()).commands().forEach(command -> shown.addAll(command.printed()));
+        }
+
+        assertThat(shown).isNotEmpty().filteredOn(line -> line.matches("(.* )?\\.\\.\\.\\S.*"))
+                .as("three dots with punctuation behind them are compared literally").isEmpty();
+    }
+
     /** The pages that a call may mean: the one it names, those assigned to its variable in that file, or else any. */
     private static List<Page> candidates(MatchResult call, String code, Map<String, Page> pages) {
         var names = call.group(1) != null ? List.of(call.group(1))
