@@ -22,7 +22,10 @@ rm -rf --one-file-system "$root.new"
 unshare --mount mmdebstrap --variant=apt --dpkgopt=force-unsafe-io \
     --dpkgopt='path-exclude=/usr/lib/python3/dist-packages/botocore/data/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
     --include=iproute2,iputils-arping,mount,procps,psmisc,"${FENCE_AGENTS:-fence-agents}",telnet,systemd,nftables \
-    --include=openssh-server,man-db,rpm,ipmitool "$@" "${SUITE:-$VERSION_CODENAME}" "$root.new" "$mirror"
+    --include=openssh-server,man-db,rpm,ipmitool,nginx,curl "$@" "${SUITE:-$VERSION_CODENAME}" "$root.new" "$mirror"
 # Indexing all manual pages at each installation takes longer than the installation.
 rm -f "$root.new/var/lib/man-db/auto-update"
+# Only Getting started needs nginx, and its tests enable it as an installation would.
+rm "$root.new/etc/systemd/system/multi-user.target.wants/nginx.service"
+for link in "$root.new"/etc/rc?.d/S01nginx; do mv "$link" "${link%/*}/K01nginx"; done
 mv "$root.new" "$root"

@@ -5,4 +5,4 @@
 
 # The package with all fence agents would bring a gigabyte of cloud libraries.
 export SUITE=trixie FENCE_AGENTS=fence-agents-ipmilan,fence-agents-bladecenter
-exec sh "${0%/*}/debian-root.sh" "$@" --include=dbus,network-manager,sudo,libpam-runtime,lvm2,e2fsprogs,curl
+exec sh "${0%/*}/debian-root.sh" "$@" --include=dbus,network-manager,sudo,libpam-runtime,lvm2,e2fsprogs

@@ -30,7 +30,7 @@ public final class DebianRoot {
     static void addHardenedTo(Path site, boolean servers) throws IOException {
         if (servers) {
             addTo(site, "hardened-root.sh", "hardened-servers-root",
-                    "--include=nginx,podman,crun,busybox-static,postgresql,default-jre-headless,tomcat10");
+                    "--include=podman,crun,busybox-static,postgresql,default-jre-headless,tomcat10");
         } else {
             addTo(site, "hardened-root.sh", "hardened-root");
         }

@@ -98,12 +98,17 @@ public final class Machines implements AutoCloseable {
 
     /** Boots machines from a {@link DebianRoot} and {@code disks/disk}, whose {@code /etc/boot} starts systemd. */
     public static Machines bootDebianWithSystemd(Path folder, Path disks, int count) throws IOException {
+        return bootDebianWithSystemd(folder, disks, count, WEB.orElseThrow());
+    }
+
+    /** The same, with another unit as the service. */
+    public static Machines bootDebianWithSystemd(Path folder, Path disks, int count, String unit) throws IOException {
         ControlGroups.require();
         Path site = Files.createDirectories(folder.resolve("disks"));
         Files.createSymbolicLink(site.resolve("disk"), disks.resolve("disk"));
         DebianRoot.addTo(site);
         return new Machines(Sites.build(new Site.Plan(Build.HOME, Files.createDirectories(folder.resolve("none")),
-                site, count, folder.resolve("claim"), false)), WEB);
+                site, count, folder.resolve("claim"), false)), Optional.of(unit));
     }
 
     /**

@@ -44,7 +44,7 @@ public record Page(String text, List<Command> commands) {
             var last = lines.stream().filter(shown -> shown.matches("\\S+ +started .*")).findFirst()
                     .or(() -> lines.reversed().stream().findFirst());
             return new Command(heading, where.replace("node3", "node2"),
-                    line.replace("node2 node3", "node2").replaceFirst(" -o node3:\\S+", ""),
+                    line.replace("node2 node3", "node2").replaceFirst("[\\s\\\\]+-o node3:\\S+", ""),
                     lines.stream().filter(shown -> shown.matches("node[12] +member.*") || shown.equals(last.get()))
                             .map(shown -> shown.replace(", node3", "").replace("node3", "node2"))
                             .flatMap(shown -> Stream.of(ShownOutput.OMISSION, shown, ShownOutput.OMISSION)).toList());

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.DebianRoot;
+import org.quorate.systemtest.kit.GettingStarted;
+import org.quorate.systemtest.kit.Hypervisor;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
@@ -20,8 +22,8 @@ import org.quorate.systemtest.kit.Reader;
 import org.quorate.systemtest.kit.Violations;
 
 /**
- * Runs every command of docs/getting-started.md, administration.md and upgrade.md, as written, on three fresh Debian
- * machines with systemd, ssh and a firewall. {@code ipmitool} and {@code poweroff} are stand-ins.
+ * Runs every command of docs/getting-started.md and administration.md, and an upgrade, on three fresh Debian
+ * machines with systemd, ssh and a firewall. {@code virsh} and {@code poweroff} are stand-ins.
  */
 @Tag("installed")
 @Tag("packages")
@@ -47,7 +49,9 @@ class GettingStartedTest {
 
     @Test
     void theGuidesWorkAsWritten() throws Exception {
-        machines = Machines.bootDebianWithSystemd(folder, Build.HOME.resolve("system-tests/src/test/site/guides"), 3);
+        machines = Machines.bootDebianWithSystemd(folder, Build.HOME.resolve("system-tests/src/test/site/guides"), 3,
+                "nginx.service");
+        Hypervisor.start(machines.site());
         reader = new Reader(machines, 3);
         for (Blade machine : machines.all()) {
             machines.await("systemd has booted", () -> machine.run("systemctl", "is-system-running").success());
@@ -56,19 +60,17 @@ class GettingStartedTest {
         }
         Set<String> fresh = DebianRoot.files(machines.machine(3));
 
-        var guide = Page.of("getting-started.md");
-        var install = guide.section("1. Install");
-        var firewall = guide.section("2. Open the firewall");
-        reader.follow(install);
+        var guide = GettingStarted.of(GettingStarted.Fencing.HYPERVISOR, 3);
+        reader.follow(guide.steps("1"));
         // The third machine stays exactly as the packages have left it.
         for (Blade machine : machines.all().subList(0, 2)) {
             machines.install(Packages.jdkArchives(), machine, "/usr/lib/quorate/runtime/lib/server");
         }
         unconfiguredNodeStartsNoDaemon();
         setupRefuses("-a none", "node3: 5405/udp 5505/tcp 21064/tcp 50006/tcp cannot be reached from node1, node2");
-        reader.follow(firewall);
+        reader.follow(guide.steps("2"));
         setupRefuses("-a fence_absent -o node1:plug=1 -o node2:plug=2 -o node3:plug=3", "fence_absent: not found");
-        reader.follow(guide.commands().subList(install.size() + firewall.size(), guide.commands().size()));
+        reader.follow(guide.steps("34567"));
         List<String> switched = machines.switched();
         assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
@@ -106,6 +108,8 @@ class GettingStartedTest {
 
     private void reportHasAllNodesAndNoSecrets() {
         var first = machines.machine(1);
+        // The hypervisor's key needs no password, so cluster.conf has none yet.
+        machines.sh(first, "quorate config set fencedevice:$(ccs_tool query //fencedevice/@name) password=secret");
         machines.sh(machines.machine(2), "echo 'the board refused secret' > /var/log/cluster/own.log");
         assertThat(machines.sh(first, "cd /tmp && quorate report -o r.tgz && stat -c %a r.tgz && tar -xvzf r.tgz"))
                 .contains("3 of 3 nodes", "\n600\n", "node1/log/fenced.log", "node2/history/cluster.conf-1-")
@@ -138,7 +142,8 @@ class GettingStartedTest {
         machines.sh(machine, "apt-get purge -y 'quorate*' && ! pgrep java");
         machines.await("another node has the address", () -> addressHolders().size() == 1);
         assertThat(addressHolders()).doesNotContain(machine);
-        assertThat(DebianRoot.files(machine)).filteredOn(file -> !fresh.contains(file))
+        assertThat(DebianRoot.files(machine))
+                .filteredOn(file -> !fresh.contains(file) && !file.matches(".*nginx.*|/var/www/.*"))
                 .containsExactly("/etc/cluster", "/etc/cluster/authkey", "/etc/cluster/cluster.conf");
     }
 

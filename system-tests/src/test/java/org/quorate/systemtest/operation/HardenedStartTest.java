@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.GettingStarted;
 import org.quorate.systemtest.kit.Machines;
-import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Reader;
 
-/** Runs Getting started on hardened machines, and then the commands that reach other nodes. */
+/** Runs Getting started on two hardened machines with IPMI boards, and then the commands that reach other nodes. */
 @Tag("installed")
 @Tag("packages")
 @Tag("part-packages")
@@ -31,13 +31,13 @@ class HardenedStartTest {
 
     private Machines machines;
     private Reader reader;
-    private List<Page.Command> guide;
+    private GettingStarted guide;
 
     @BeforeEach
     void install() throws Exception {
-        machines = Machines.bootHardened(folder, 2, "web.service", false);
+        machines = Machines.bootHardened(folder, 2, "nginx.service", false);
         reader = new Reader(machines, 2);
-        guide = Page.of("getting-started.md").commands().stream().map(Page.Command::forTwoNodes).toList();
+        guide = GettingStarted.of(GettingStarted.Fencing.BOARDS, 2);
         follow("12");
     }
 
@@ -55,8 +55,11 @@ class HardenedStartTest {
         assertThat(on(1, "umask; readlink /bin/sh; ip -4 -o address show scope global; sshd -T | grep permitroot"))
                 .isEqualTo("0077\nbash\npermitrootlogin no\n");
 
-        follow("3456");
+        aFailedStartPrintsOnlyItsCause();
 
+        follow("34567");
+
+        assertThat(machines.twice()).isEmpty();
         assertThat(on(1, "ip address")).doesNotContain("::30/");
         assertThat(on(2, "ip route get 192.168.100.21")).contains("src fd77:100::22 ");
         assertThat(on(1, "quorate history")).contains("node2 joined").doesNotContain("left out");
@@ -88,6 +91,17 @@ class HardenedStartTest {
         assertThat(machines.switched()).isEmpty();
     }
 
+    /** The journal has older lines, such as that of the start which systemd skips without cluster.conf. */
+    private void aFailedStartPrintsOnlyItsCause() {
+        on(1, "systemctl start ccsd && quorate setup shop node1 node2 -a none --print > /etc/cluster/cluster.conf");
+        String failedStart = "{ /etc/init.d/%s start; echo $?; } 2>&1 | grep -Ev 'waiting for systemd|^Waiting for'";
+        String cause = "(Starting [\\w ]+:)?ccsd: [^\n]*no cluster key[^\n]*\n +\\[FAILED]\n6\n";
+        assertThat(on(1, failedStart.formatted("ccsd"))).matches(cause);
+        assertThat(on(1, failedStart.formatted("rgmanager"))).matches(cause);
+        assertThat(on(1, "! quorate start node1 --force")).contains("no cluster key");
+        on(1, "rm /etc/cluster/cluster.conf && systemctl reset-failed");
+    }
+
     private void theConsoleFollowsThePolicy() {
         on(1, "systemctl start luci ricci");
         for (int port : List.of(8084, 11111)) {
@@ -116,7 +130,7 @@ class HardenedStartTest {
 
     /** Follows the steps with these digits. */
     private void follow(String steps) {
-        reader.follow(guide.stream().filter(command -> steps.contains(command.heading().substring(0, 1))).toList());
+        reader.follow(guide.steps(steps));
     }
 
     private String on(int node, String line) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.GettingStarted;
 import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
@@ -70,11 +71,18 @@ record RecipeSite(String name, Reader reader, LoopDevice disk) implements AutoCl
 
     /** Follows Getting started from after the installation to step 3. */
     void createCluster() throws IOException {
-        var guide = Page.of("getting-started.md");
         openFirewall();
-        reader.follow(List.of(guide.section("1. Install").getLast()));
-        reader.follow(guide.section("3. Create the cluster").stream()
-                .map(command -> reader.nodes() == 2 ? command.forTwoNodes() : command).toList());
+        followGettingStarted("13");
+    }
+
+    /** Follows the steps of Getting started that have these digits, with IPMI boards. */
+    void followGettingStarted(String steps) throws IOException {
+        followInstalled(GettingStarted.of(GettingStarted.Fencing.BOARDS, reader.nodes()).steps(steps));
+    }
+
+    /** Runs commands, except those that install packages: the machines have all software, and reach no mirror. */
+    void followInstalled(List<Page.Command> commands) {
+        reader.follow(commands.stream().filter(command -> !command.line().startsWith("apt-get install")).toList());
     }
 
     /** Follows a recipe from its preparation to its failover test. */

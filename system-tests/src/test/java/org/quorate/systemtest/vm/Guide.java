@@ -3,6 +3,7 @@ package org.quorate.systemtest.vm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.quorate.systemtest.kit.GettingStarted;
 import org.quorate.systemtest.kit.Page;
 
 /** A reader of the documentation at two virtual machines, who leaves out node3 as Getting started says. */
@@ -21,7 +22,9 @@ record Guide(VirtualSite site) {
     /** Boots the nodes, and follows Getting started to its end. */
     void getStarted() throws IOException {
         site.everywhere(site::switchOn);
-        follow(Page.of("getting-started.md").commands().stream().skip(1).map(Page.Command::forTwoNodes).toList());
+        // A third emulated machine would only slow the nodes down.
+        follow(GettingStarted.of(GettingStarted.Fencing.BOARDS, 2).commands().stream().skip(1)
+                .filter(command -> !command.where().equals("client")).toList());
     }
 
     /** Runs commands of a page, each at its prompt. */

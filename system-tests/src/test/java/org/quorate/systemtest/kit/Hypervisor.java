@@ -1,0 +1,19 @@
+package org.quorate.systemtest.kit;
+
+import java.time.Duration;
+import org.quorate.demo.site.Site;
+
+/** The libvirt host of the guides, 192.168.100.11: a real sshd, and a virsh that operates the site's power switch. */
+public final class Hypervisor {
+    /** Its root's keys, as the machines see the file. */
+    static final String AUTHORIZED_KEYS = "/srv/shared/authorized_keys";
+
+    private Hypervisor() {}
+
+    /** Starts it at the client's station. It ends with the site. */
+    public static void start(Site site) {
+        Needs.programs("/usr/sbin/sshd");
+        site.client().run(Duration.ofSeconds(60), "unshare", "--mount", "sh",
+                Build.HOME + "/system-tests/src/test/site/guides/hypervisor/start.sh").text();
+    }
+}
