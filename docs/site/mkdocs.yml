@@ -40,6 +40,8 @@ nav:
       - troubleshooting.md
       - limits.md
       - Coming from RHCS: differences.md
+      - amha.md
+      - amha.zh-CN.md
       - pacemaker.md
   - Recipes:
       - Overview: recipes/README.md

@@ -28,7 +28,7 @@ class DocumentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README", "docs/getting-started"})
+    @ValueSource(strings = {"README", "docs/getting-started", "docs/amha"})
     void chinesePagesHaveTheSameCommandsAndOutput(String page) throws IOException {
         Path english = Build.HOME.resolve(page + ".md");
         Path chinese = Build.HOME.resolve(page + ".zh-CN.md");

@@ -29,9 +29,9 @@ public record Page(String text, List<Command> commands) {
      * @param where   whose prompt it is
      */
     public record Command(String heading, String where, String line, List<String> printed) {
-        /** The number in a prompt such as {@code node2}. */
+        /** The number in a prompt such as {@code node2} or {@code am2}. */
         public int node() {
-            return Integer.parseInt(where.substring("node".length()));
+            return Integer.parseInt(where.replaceFirst("^(node|am)", ""));
         }
 
         /**

@@ -10,6 +10,7 @@ import org.quorate.demo.site.Blade;
 /**
  * A reader who types the commands of a {@link Page} at their prompts, and compares the output. The prompts are
  * {@code node1} and so on, {@code node} for all nodes, {@code arbiter} for the last machine, and {@code client}.
+ * {@code am} may stand for {@code node}.
  *
  * @param nodes how many of the machines are cluster nodes
  */
@@ -22,7 +23,7 @@ public record Reader(Machines machines, int nodes) {
         for (Page.Command command : commands) {
             System.out.printf("%tT %s%n", System.currentTimeMillis(), command.toString().split("\n")[0]);
             switch (command.where()) {
-                case "node" -> machines.everywhere(machine -> {
+                case "node", "am" -> machines.everywhere(machine -> {
                     if (machine.number() <= nodes) {
                         run(machine, command);
                     }

@@ -13,10 +13,13 @@ record ShownOutput(List<String> lines) {
     static final String OMISSION = "...";
     private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?"
             + "|\\b\\d+(\\.\\d+)? (ms|s|min|h)\\b");
+    /** An init script puts this between its announcement and its verdict. */
+    private static final Pattern SLOW_UNIT = Pattern.compile(" waiting for systemd to .*\n(Waiting for: .*\n)*");
 
     boolean matches(String output) {
+        var printed = SLOW_UNIT.matcher(output).replaceAll("").lines();
         return Pattern.matches(comparable(lines.stream()).map(ShownOutput::pattern).collect(Collectors.joining()),
-                comparable(output.lines()).map(line -> " " + line + "\n").collect(Collectors.joining()));
+                comparable(printed).map(line -> " " + line + "\n").collect(Collectors.joining()));
     }
 
     private static String pattern(String line) {
