@@ -39,6 +39,8 @@ final class Grouping {
     private final List<Group> groups = new ArrayList<>();
     /** The latest loss of each node. */
     private final Map<String, Group> losses = new HashMap<>();
+    /** The time of each node's latest join. */
+    private final Map<String, Long> joins = new HashMap<>();
     /** What has stopped or ordered each service that is not at rest yet. */
     private final Map<String, Group> services = new HashMap<>();
     /** The index of each service's check that has timed out, until the service's next failure. */
@@ -64,6 +66,9 @@ final class Grouping {
         var grouping = new Grouping(events);
         for (var one : events) {
             grouping.now = one;
+            if (one.event() instanceof ClusterEvent.NodeJoined joined) {
+                grouping.joins.put(joined.node(), one.atMillis());
+            }
             var group = grouping.place();
             group.add(one);
             grouping.groups.add(group);
@@ -157,7 +162,8 @@ final class Grouping {
             }
             // A node that is cut off suspects the others, as they suspect it.
             boolean own = earlier.event() instanceof ClusterEvent.NodeSuspected && earlier.nodes().contains(node);
-            if (!group.is(Kind.NODE_LOST) && (own || endangered(earlier).equals(Optional.of(node)))) {
+            if (!group.is(Kind.NODE_LOST) && (own || endangered(earlier).equals(Optional.of(node)))
+                    && !isEndedSilence(earlier)) {
                 groups.set(at, loss);
                 if (group.is(Kind.ORDER) && earlier.event() instanceof Ordered || group.is(Kind.SERVICE_FAILED)) {
                     Collections.replaceAll(groups, group, loss);
@@ -166,6 +172,22 @@ final class Grouping {
                 }
             }
         }
+    }
+
+    /** A node that reboots quickly is a member again before the silence of its old cmand has timed out. */
+    private boolean isEndedSilence(HistoryEvent one) {
+        return switch (one.event()) {
+            case ClusterEvent.NodeSuspected sign -> hasJoinedSince(sign.node(), one.atMillis() - sign.silentMillis());
+            case ClusterEvent.HostProbed host -> hasJoinedSince(host.node(), one.atMillis() - host.silentMillis());
+            case ClusterEvent.Noticed noticed when noticed.trace() == Trace.NOT_HEARD -> noticed.subjects().stream()
+                    .allMatch(node -> hasJoinedSince(node, one.atMillis() - noticed.amount()));
+            default -> false;
+        };
+    }
+
+    /** A node that fails just after its join was last heard a moment before the others recorded that join. */
+    private boolean hasJoinedSince(String node, long millis) {
+        return joins.getOrDefault(node, Long.MIN_VALUE) > millis + MOMENT;
     }
 
     /** The node whose loss an event may lead to, or deals with. */

@@ -94,6 +94,7 @@ class NodeLossTest {
             case "left" -> new ClusterEvent.NodeLeft("victim", at);
             case "quorate" -> new ClusterEvent.QuorumChanged(true, 2, 2, List.of("survivor", "victim"), at);
             case "joined" -> new ClusterEvent.NodeJoined("victim", at);
+            case "survivor-joined" -> new ClusterEvent.NodeJoined("survivor", at);
             case "settled" -> new ClusterEvent.NodeFenced("victim", "agent", "survivor", at);
             case "probe" -> new HostProbed("victim", constant(HostProbed.Answer.class, first), 3500);
             case "asked" -> new ClusterEvent.PowerAsked("victim", constant(Power.class, second),
