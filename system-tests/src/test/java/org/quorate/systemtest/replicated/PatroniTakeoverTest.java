@@ -100,7 +100,7 @@ class PatroniTakeoverTest {
 
     private void follow(String heading) {
         for (var command : page.section(heading)) {
-            var where = command.where().equals("all") ? Nodes.ALL : List.of(command.node());
+            var where = command.where().equals("node") ? Nodes.ALL : List.of(command.node());
             where.forEach(node -> System.out.println(nodes.sh(node, SYSTEMCTL + command.line())));
         }
     }

@@ -62,7 +62,7 @@ class PostgresMajorUpgradeTest {
 
         for (var command : Page.of(PAGE).section("A major upgrade")) {
             if (archives || !command.line().contains("pgbackrest")) {
-                (command.where().equals("all") ? Nodes.ALL : List.of(command.node()))
+                (command.where().equals("node") ? Nodes.ALL : List.of(command.node()))
                         .forEach(node -> nodes.sh(node, "exec >&2; set -x; " + adapted.apply(command.line())));
             }
         }

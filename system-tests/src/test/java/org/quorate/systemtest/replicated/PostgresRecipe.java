@@ -29,7 +29,7 @@ final class PostgresRecipe {
     static void setUp(Nodes nodes, String attributes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {
-            var where = command.where().equals("all") ? Nodes.ALL : List.of(command.node());
+            var where = command.where().equals("node") ? Nodes.ALL : List.of(command.node());
             where.forEach(node -> nodes.sh(node, command.line()));
         }
         Nodes.ALL.forEach(node -> nodes.sh(node,
