@@ -2,7 +2,7 @@
 site_name: Quorate
 docs_dir: pages
 use_directory_urls: false
-hooks: [checks.py, search_index.py]
+hooks: [checks.py, prompts.py, search_index.py]
 plugins: [search]
 extra_css: [manual.css]
 

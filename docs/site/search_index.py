@@ -1,11 +1,33 @@
 """A hook of MkDocs that makes the search find sections by the words that people use."""
 
+import html
 import json
 import re
 from pathlib import Path
 
 # These pages have nearly every word, and the answer to none.
 FOUND_BY_TITLE_ONLY = ("index.", "CHANGELOG.")
+# The search cannot split Chinese into words, and their English words are on the English pages.
+CHINESE = ".zh-CN."
+
+MESSAGES_PAGE = "troubleshooting.html"
+MESSAGE_ROW = re.compile(r'<tr>\n<td>("[^\n]*)</td>\n(.*?)</tr>', re.DOTALL)
+# An entry of the index for each row that quotes a message, so that a pasted message finds its row.
+messages: list[dict[str, str]] = []
+
+
+def plain(markup: str) -> str:
+    return html.unescape(re.sub(r"<.*?>", "", markup.replace("</td>", ".")))
+
+
+def on_page_content(content: str, page, **_) -> str:
+    def with_anchor(row: re.Match[str]) -> str:
+        anchor = re.sub(r"\W+", "-", plain(row[1])).strip("-").lower()
+        messages.append({"location": f"{MESSAGES_PAGE}#{anchor}", "title": plain(row[1]).replace('"', ""),
+                         "text": plain(row[2])})
+        return row[0].replace("<tr>", f'<tr id="{anchor}">')
+
+    return MESSAGE_ROW.sub(with_anchor, content) if page.url == MESSAGES_PAGE else content
 
 
 def titles_by_location(overview: str) -> dict[str, str]:
@@ -23,8 +45,8 @@ def on_post_build(config: dict[str, str]) -> None:
     for entry in index["docs"]:
         # A word in a title weighs a thousand times as much as one in the text.
         entry["title"] = titles.get(entry["location"], entry["title"])
-        if not entry["location"].startswith(FOUND_BY_TITLE_ONLY):
+        if not entry["location"].startswith(FOUND_BY_TITLE_ONLY) and CHINESE not in entry["location"]:
             entries.append(entry)
         elif "#" not in entry["location"]:
             entries.append(entry | {"text": ""})
-    file.write_text(json.dumps(index | {"docs": entries}), encoding="utf-8")
+    file.write_text(json.dumps(index | {"docs": entries + messages}), encoding="utf-8")
