@@ -20,6 +20,7 @@ import org.quorate.demo.site.Output;
 import org.quorate.demo.site.Site;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.OutageMeter;
 import org.quorate.systemtest.kit.Sites;
 import org.quorate.systemtest.kit.SlowDisk;
 
@@ -116,6 +117,11 @@ final class Cluster implements AutoCloseable {
 
     ServiceWatch service() {
         return service;
+    }
+
+    /** Begins to measure from outside. The service must run {@link OutageMeter#SERVER}. */
+    OutageMeter meter() {
+        return new OutageMeter(site.module(), "shop", Layout.ADDRESS);
     }
 
     Optional<Blade> owner() {

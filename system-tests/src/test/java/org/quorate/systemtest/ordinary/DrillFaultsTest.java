@@ -45,7 +45,7 @@ class DrillFaultsTest extends OnDrilledCluster {
         assertThat(owner()).isEqualTo(node(1));
         assertThat(sh(node(3), "cat /tmp/report")).contains("has failed").doesNotContain("PASSW0RD", "<b>");
 
-        assertThat(quorate(3, 0, "drill --force --node node2")).contains("All steps have passed");
+        assertThat(quorate(3, 0, "drill --hold 1 --force --node node2")).contains("All steps have passed");
     }
 
     /** Its start succeeds, so the warning is of a failed check, which holds up the next drill. */
@@ -59,7 +59,7 @@ class DrillFaultsTest extends OnDrilledCluster {
         }
         assertThat(owner()).isEqualTo(node(1));
         quorate(3, 0, "service clear shop");
-        quorate(3, 0, "drill --force --node node2");
+        quorate(3, 0, "drill --hold 1 --force --node node2");
     }
 
     @Test
@@ -129,7 +129,7 @@ class DrillFaultsTest extends OnDrilledCluster {
         try {
             sh(node(1), "clusvcadm -e vm:guest");
             cluster.awaitWell();
-            quorate(1, 0, "drill vm:guest --node node3 --force");
+            quorate(1, 0, "drill vm:guest --node node3 --hold 1 --force");
 
             assertThat(quorate(1, 1, "drill vm:guest --force"))
                     .contains("guest on node2, has failed", "Connection refused");
@@ -142,7 +142,7 @@ class DrillFaultsTest extends OnDrilledCluster {
 
     @Test
     void workOnTheStorageWithoutAMountIsNotFound() {
-        assertThat(sh(node(3), "exec 7>> /san/data; quorate drill --node node2 --force"))
+        assertThat(sh(node(3), "exec 7>> /san/data; quorate drill --node node2 --hold 1 --force"))
                 .contains("All steps have passed");
     }
 
@@ -163,7 +163,7 @@ class DrillFaultsTest extends OnDrilledCluster {
             sh(node(2), "nft 'table ip dead { chain in { type filter hook input priority 0; iifname bond0 drop; }; }'");
             assertThat(node(1).run("ping", "-c", "1", "-W", "1", "192.168.100.22").success()).isFalse();
             cluster.awaitWell();
-            quorate(1, 0, "drill --node node2 --force");
+            quorate(1, 0, "drill --node node2 --hold 1 --force");
             quorate(1, 0, "drill --fence --node node2 --force");
         } finally {
             sh(node(2), "nft flush ruleset");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Patches that go wrong. A node's file /etc/broken makes the service's start fail there, and /etc/dying its run. */
+/** Steps that go wrong. A node's file /etc/broken makes the service's start fail there, and /etc/dying its run. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-patches")
@@ -33,7 +33,7 @@ class FailedPatchTest extends OnDrilledCluster {
 
     @Test
     void aPatchThatBreaksTheServiceIsFoundOnTheFirstNode() {
-        try (var meter = new OutageMeter(cluster.service())) {
+        try (var meter = cluster.meter()) {
             String report = quorate(1, 1, "node patch --force -- ': > /etc/broken'");
 
             assertThat(report).contains("try services on node2, has failed", "it is broken")
@@ -46,11 +46,58 @@ class FailedPatchTest extends OnDrilledCluster {
     @Test
     void aDrainThatStrandsTheServiceIsTakenBackAtOnce() {
         List.of(2, 3).forEach(number -> sh(node(number), ": > /etc/broken"));
-        try (var meter = new OutageMeter(cluster.service())) {
+        try (var meter = cluster.meter()) {
             // The kit gives up after ten minutes.
             String report = quorate(1, 1, "node patch --node node1 --timeout 1h --force -- true");
 
             assertThat(report).contains("drain node1, has failed").containsPattern("shop .* runs on node1");
+            meter.assertAgreesWith(report);
+        }
+    }
+
+    @Test
+    void aNodeWhoseCommandFailsDoesNotGetItsServiceBack() {
+        preferNode1();
+        try (var meter = cluster.meter()) {
+            String report = quorate(2, 1, "node patch --node node1 --hold 1 --force -- ': > /etc/broken; exit 1'");
+
+            assertThat(report).contains("quorate node resume node1").containsPattern("shop +[0-9.]+ s +1 ");
+            meter.assertAgreesWith(report);
+        } finally {
+            sh(node(1), "rm /etc/broken; quorate node resume node1");
+            update(Layout.THREE.configuration(), "");
+        }
+    }
+
+    @Test
+    void aResumeThatDrawsTheServiceToABrokenNodeFails() {
+        preferNode1();
+        try (var meter = cluster.meter()) {
+            String report = quorate(2, 1, "node patch --node node1 --hold 1 --force -- ': > /etc/broken'");
+
+            assertThat(report).contains("resume node1, has failed", "it is broken").doesNotContain("still down");
+            meter.assertAgreesWith(report);
+        } finally {
+            update(Layout.THREE.configuration(), "");
+        }
+    }
+
+    private void preferNode1() {
+        update(Layout.THREE.configuration().replace("<service name=\"shop\">", """
+                <failoverdomains><failoverdomain name="first" ordered="1">
+                  <failoverdomainnode name="node1" priority="1"/>
+                </failoverdomain></failoverdomains>
+                <service name="shop" domain="first">"""), "");
+        cluster.awaitWell();
+    }
+
+    @Test
+    void aServiceThatCannotGoBackRunsElsewhere() {
+        sh(node(1), ": > /etc/broken");
+        try (var meter = cluster.meter()) {
+            String report = quorate(2, 1, "drill --node node2 --hold 1 --force");
+
+            assertThat(report).contains("put shop back on node1, has failed").doesNotContain("still down");
             meter.assertAgreesWith(report);
         }
     }
@@ -98,9 +145,11 @@ class FailedPatchTest extends OnDrilledCluster {
     @Test
     void aRefusedRebootShowsItsError() {
         sh(node(3), "cp /usr/sbin/reboot /var/reboot; sed -i '1a echo not over ssh >&2; exit 1' /usr/sbin/reboot");
-        try {
-            assertThat(quorate(1, 1, "node patch --node node3 --reboot --timeout 1h --force"))
-                    .contains("not over ssh", "node3 stays drained");
+        try (var meter = cluster.meter()) {
+            String report = quorate(1, 1, "node patch --node node3 --reboot --timeout 1h --force");
+
+            assertThat(report).contains("not over ssh", "node3 stays drained");
+            meter.assertAgreesWith(report);
         } finally {
             sh(node(3), "cp /var/reboot /usr/sbin/reboot; quorate node resume node3");
         }

@@ -16,21 +16,11 @@ import org.quorate.systemtest.kit.Polling;
 @Tag("nightly")
 @Tag("part-walks")
 class InterruptedWalkTest extends OnDrilledCluster {
-    private static final String DRIVER = "$(cat /run/quorate-locks/walk-driver.pid)";
     /** A command that counts its runs in a file, and ends when the test says so. */
     private static final String WAITING = "'echo ran >> /var/%1$s; until [ -e /var/%1$s.go ]; do sleep 0.1; done'";
 
     InterruptedWalkTest() {
         super(Layout.THREE, "interrupted-walk");
-    }
-
-    private Optional<Blade> driver() {
-        return cluster.nodes().stream().filter(Blade::isOn).filter(node -> node.run("sh", "-c",
-                "grep -qa walk-driver /proc/" + DRIVER + "/cmdline").success()).findFirst();
-    }
-
-    private static boolean isStored(Blade node, String pattern) {
-        return node.run("grep", "-aqs", pattern, "/var/lib/cluster/rgmanager.attributes").success();
     }
 
     /** Kills the driver in each step that it has begun, and returns the report. */
@@ -39,8 +29,9 @@ class InterruptedWalkTest extends OnDrilledCluster {
         quorate(2, 0, words);
         assertThat(quorate(2, 1, "drill --crash --force")).contains("has not finished");
         for (int step = 0; step < steps; step++) {
-            String began = ";began " + step + " ";
-            cluster.await("step " + step + " begins", () -> isStored(node(3), began) || !isStored(node(3), "walk"));
+            int index = step;
+            cluster.await("step " + step + " begins",
+                    () -> storedWalk(node(3)).filter(walk -> walk.beginning(index).isEmpty()).isEmpty());
             driver().ifPresent(node -> node.run("sh", "-c", "kill -s KILL " + DRIVER));
         }
         String report = quorate(3, 0, "drill --continue");
@@ -69,7 +60,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
                 until grep -qs '^Step 1' /tmp/drill; do sleep 0.1; done
                 kill $!; wait; cat /tmp/drill""")).contains("interrupted, but it goes on");
         assertThat(sh(node(3), "quorate status")).contains("quorate drill is running");
-        cluster.await("it ends", () -> !isStored(node(1), "walk") && driver().isEmpty());
+        cluster.await("it ends", () -> storedWalk(node(1)).isEmpty() && driver().isEmpty());
 
         assertThat(quorate(1, 0, "drill --force")).contains("while nobody watched", "All steps have passed");
 
@@ -93,7 +84,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
     void aPatchSurvivesTheDeathOfItsDriverInEachStep() {
         int boots = cluster.boots().get(node(1));
 
-        try (var meter = new OutageMeter(cluster.service())) {
+        try (var meter = cluster.meter()) {
             meter.assertAgreesWith(killInEachStep(4, "node patch --reboot --node node1 --hold 2 --force --no-wait"
                     + " -- 'sleep 3; echo ran >> /var/patched'"));
         }
@@ -138,7 +129,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
 
     @Test
     void theReportHasTheOutageOfAPowerCutThatTookTheDriver() {
-        try (var meter = new OutageMeter(cluster.service())) {
+        try (var meter = cluster.meter()) {
             startWaitingPatch(1, "cut");
             assertThat(driver()).contains(node(1));
 

@@ -57,7 +57,7 @@ class PostgresDrillTest {
     private String walk(int node, int status, String words) {
         var output = new AtomicReference<Output>();
         var pause = commits.pauseDuring(() -> output.set(nodes.blade(node).run(Duration.ofMinutes(15), "sh", "-c",
-                "exec 2>&1; quorate " + words + " --force")));
+                "exec 2>&1; quorate " + words + " --hold 3 --force")));
         System.out.println("# quorate " + words + "\n" + output.get().out() + "the longest pause was " + pause);
         assertThat(output.get().status()).as(output.get().out()).isEqualTo(status);
         commits.assertNoneLost();
