@@ -235,4 +235,18 @@ class InterruptedWalkTest extends OnDrilledCluster {
 
         assertThat(owner()).isEqualTo(node(1));
     }
+
+    @Test
+    void aNodeThatHasMissedTheEndShowsNoOlderReport() {
+        quorate(3, 0, "node patch --node node3 --force --only-if false -- true");
+        quorate(2, 0, "drill --node node2 --hold 1h --force --no-wait");
+        cluster.await("it has moved", () -> cluster.owner().equals(Optional.of(node(2))));
+        quorate(3, 0, "stop --force");
+
+        quorate(2, 0, "drill --abort");
+
+        quorate(3, 0, "start");
+        assertThat(quorate(3, 1, "drill --continue")).contains("no report of the last one, 'quorate drill --node");
+        assertThat(quorate(1, 0, "drill --continue")).contains("It was aborted");
+    }
 }

@@ -157,7 +157,7 @@ public final class WalkOptions {
             if (open.isPresent()) {
                 return join(open.get());
             }
-            var last = start.last().filter(one -> continues || !abort && !noWait && !dryRun
+            var last = continues ? start.lastOfCluster() : start.last().filter(one -> !abort && !noWait && !dryRun
                     && WalkStart.isRepeatedBy(one, request, System.currentTimeMillis()));
             if (last.isPresent()) {
                 say("'quorate " + last.get().command() + "' has ended at "

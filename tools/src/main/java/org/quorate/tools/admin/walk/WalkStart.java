@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent.WalkChanged;
+import org.quorate.event.read.HistoryReader;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.Patience;
 import org.quorate.walk.Journal;
 import org.quorate.walk.PastWalks;
 import org.quorate.walk.WalkProcesses;
@@ -20,6 +24,8 @@ record WalkStart(Paths paths) {
     private static final Duration LOCK_WAIT = Duration.ofSeconds(5);
     /** For so long, the repeated command of a walk whose end nobody has seen means that walk, and no new one. */
     private static final Duration UNSEEN = Duration.ofHours(1);
+    /** A member keeps the report a moment after the walk has been removed. */
+    private static final Duration KEEPING = Duration.ofSeconds(3);
 
     private WalkStore store() {
         return new WalkStore(WalkStore.Values.of(paths));
@@ -39,6 +45,31 @@ record WalkStart(Paths paths) {
     Optional<Journal> last() {
         var past = new PastWalks(paths);
         return past.ids().stream().findFirst().flatMap(past::find);
+    }
+
+    /** The walk that has ended last in the cluster. It fails if this node has not kept that one. */
+    Optional<Journal> lastOfCluster() throws IOException, InterruptedException {
+        var missing = new Patience(KEEPING).await(() -> begunAfter(last()));
+        if (missing.isPresent()) {
+            throw new IOException("this node has no report of the last one, '" + missing.get() + "'; ask a member that"
+                    + " has seen its end, or run 'quorate history'");
+        }
+        return last();
+    }
+
+    /** The command of the latest walk that has begun after this one, by the record of events. */
+    private Optional<String> begunAfter(Optional<Journal> kept) {
+        long overMs = kept.map(Journal::overMs).orElse(System.currentTimeMillis() - HistoryReader.RECENT.toMillis());
+        try {
+            var history = new HistoryReader(paths, ActiveConfig.PROGRAM).since(overMs);
+            // The journal has the times of another node's clock.
+            long skewMs = history.sources().stream().mapToLong(one -> Math.abs(one.aheadMillis())).max().orElse(0);
+            return history.events().reversed().stream().filter(one -> one.atMillis() > overMs + skewMs)
+                    .flatMap(one -> one.event() instanceof WalkChanged walk && walk.stage() == WalkChanged.Stage.BEGAN
+                            ? Stream.of(walk.text()) : Stream.empty()).findFirst();
+        } catch (IOException noRecord) {
+            return Optional.empty();
+        }
     }
 
     /** Whether the same request means this ended walk: a script that has lost its node repeats it to continue. */
