@@ -64,8 +64,11 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
         } else if (kind == Kind.ASK) {
             new NodeCommands(context).end();
         }
-        return kind == Kind.REBOOT && new NodeResets(context).isBack() ? Walk.Taken.PASSED
-                : new Walk.Taken(Outcome.STOPPED, "");
+        if (kind == Kind.REBOOT) {
+            return new NodeResets(context).isBack() ? Walk.Taken.PASSED
+                    : new Walk.Taken(Outcome.STOPPED, "a reboot that has been ordered goes on");
+        }
+        return new Walk.Taken(Outcome.STOPPED, "");
     }
 
     @Override
