@@ -44,6 +44,26 @@ class FailedPatchTest extends OnDrilledCluster {
     }
 
     @Test
+    void aCommandThatStartsACopyOfTheServiceFails() {
+        cluster.nodes().forEach(node -> sh(node, """
+                install /dev/stdin /etc/init.d/mail <<'END'
+                #!/bin/sh
+                case $1 in start) : > /run/mail;; stop) rm -f /run/mail;; status) [ -e /run/mail ] || exit 3;; esac
+                END"""));
+        update(Layout.THREE.configuration().replace("</rm>",
+                "<service name='mail'><script name='mail' file='/etc/init.d/mail'/></service></rm>"), "");
+        try {
+            cluster.awaitWell();
+
+            assertThat(quorate(1, 1, "node patch --node node3 --hold 1 --force -- /etc/init.d/mail start"))
+                    .contains("mail is active on node3, where the cluster has not started it", "node3 stays drained");
+        } finally {
+            sh(node(3), "/etc/init.d/mail stop; quorate check --now || :; quorate node resume node3");
+            update(Layout.THREE.configuration(), "--force");
+        }
+    }
+
+    @Test
     void aDrainThatStrandsTheServiceIsTakenBackAtOnce() {
         List.of(2, 3).forEach(number -> sh(node(number), ": > /etc/broken"));
         try (var meter = cluster.meter()) {

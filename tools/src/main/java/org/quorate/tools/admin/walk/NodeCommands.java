@@ -52,6 +52,7 @@ record NodeCommands(StepContext context) {
         }
         context.patience().require(() -> resets.takesPart() ? Optional.empty()
                 : Optional.of(node() + " has taken no part in the cluster since the command"));
+        context.wellness().requireNoCopyOn(node());
         return Walk.Taken.passed(resets.isBack() ? NodeResets.BY_COMMAND : "");
     }
 

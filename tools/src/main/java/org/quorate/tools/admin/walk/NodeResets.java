@@ -84,6 +84,8 @@ record NodeResets(StepContext context) {
         requireNoOther(rebooted());
         if (step().fences()) {
             prove();
+        } else {
+            context.wellness().requireNoCopyOn(node());
         }
         return Walk.Taken.passed(step().kind() == WalkStep.Kind.CRASH && prediction.isPresent()
                 ? compare(prediction.get()) : "");

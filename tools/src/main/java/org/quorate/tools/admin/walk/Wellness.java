@@ -14,6 +14,7 @@ import org.quorate.proof.Provable;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.walk.Journal;
 import org.quorate.walk.WalkMode;
@@ -51,6 +52,20 @@ record Wellness(Paths paths, Journal journal) {
         }
         return first(problems.stream().filter(one -> !(one.is(ProblemKind.MAINTENANCE) && one.subject().equals(node)))
                 .toList());
+    }
+
+    /**
+     * Has the members probe, and fails if this node runs a copy of a service. A package may start its program when it
+     * is upgraded, and no regular probe looks for a script.
+     */
+    void requireNoCopyOn(String node) throws IOException {
+        new Probing(paths).all().ifPresent(why ->
+                journal.note(node + " was not probed for stray copies: " + why, System.currentTimeMillis()));
+        var copy = present().stream().filter(one -> one.is(ProblemKind.STRAY_COPY) && one.node().equals(node))
+                .findFirst();
+        if (copy.isPresent()) {
+            throw new IOException(copy.get().title() + "; end it there at once");
+        }
     }
 
     /** Says which service has gone down during the walk, and has no place left but this drained node. */
