@@ -41,6 +41,8 @@ class FailedPatchTest extends OnDrilledCluster {
             meter.assertAgreesWith(report);
         }
         assertThat(owner()).isEqualTo(node(1));
+
+        quorate(1, 0, "node patch --node node2 --force -- rm /etc/broken");
     }
 
     @Test

@@ -99,8 +99,7 @@ record Wellness(Paths paths, Journal journal) {
     }
 
     Optional<String> first(List<HealthProblem> problems) {
-        var retried = problems.stream().filter(one -> one.is(ProblemKind.START_FAILED) && journal.steps()
-                .contains(new WalkStep(Kind.MOVE, one.node(), one.subject()))).toList();
+        var retried = problems.stream().filter(one -> one.is(ProblemKind.START_FAILED) && isAimedAt(one)).toList();
         var services = retried.stream().map(HealthProblem::subject).toList();
         return problems.stream().filter(one -> one.weight() != Severity.NOTICE && !retried.contains(one)
                         && !one.is(ProblemKind.WALK_UNFINISHED)
@@ -114,6 +113,13 @@ record Wellness(Paths paths, Journal journal) {
                                 && (services.contains(one.subject()) || isExcused(one))))
                 .findFirst().map(one -> "the cluster is not well: " + one.title()
                         + (one.cause().isEmpty() ? "" : " (" + one.cause() + ")"));
+    }
+
+    /** A drill tries a start again that has failed, and a patch of that node alone may be its repair. */
+    private boolean isAimedAt(HealthProblem failedStart) {
+        return journal.steps().contains(new WalkStep(Kind.MOVE, failedStart.node(), failedStart.subject()))
+                || journal.steps().stream().filter(WalkStep::patches).map(WalkStep::node).distinct().toList()
+                        .equals(List.of(failedStart.node()));
     }
 
     /** A crash makes failures. An earlier one was judged when the walk began. */

@@ -3,6 +3,7 @@ package org.quorate.tools.admin.walk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.health.HealthProblem;
@@ -27,6 +28,15 @@ class WellnessTest {
         "PATCH, WALK_UNFINISHED, b, false", "CRASH, SERVICE_RECOVERED, b, true", "SERVICES, NO_FAILOVER, b, true"})
     void onlyWarningsThatTheWalkCausesOrEndsAreIgnored(WalkMode mode, ProblemKind kind, String node, boolean stops) {
         assertThat(of(mode).first(List.of(kind.ofService(WEB, node))).isPresent()).isEqualTo(stops);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, false", "c, true", "b c, true"})
+    void aFailedStartHoldsUpEveryPatchButThatOfItsNodeAlone(String nodes, boolean stops) {
+        var steps = Stream.of(nodes.split(" ")).map(node -> new WalkStep(WalkStep.Kind.RUN, node)).toList();
+        var wellness = new Wellness(Paths.ofSystem(), Journal.of(WalkMode.PATCH.words(), "", steps, 1));
+
+        assertThat(wellness.first(List.of(ProblemKind.START_FAILED.ofService(WEB, "b"))).isPresent()).isEqualTo(stops);
     }
 
     @ParameterizedTest
