@@ -151,7 +151,7 @@ class FailedPatchTest extends OnDrilledCluster {
 
         cluster.await("the patch ends",
                 () -> NodeFiles.text(node(1), "tmp/walk").contains("quorate node resume node3"));
-        assertThat(sh(node(2), "quorate status")).contains("node3 is drained");
+        assertThat(sh(node(2), "quorate status")).contains("node3 is drained", "it may be unfit");
         sh(node(3), "rm /run/go /run/began; quorate node resume node3");
     }
 

@@ -53,7 +53,7 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
                 var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             // root may read cluster.conf, and the daemons tell other users no secrets.
             var read = reader.read(nowMs, text -> text);
-            return judged(risks.of(read).addedTo(read), reader, nowMs);
+            return judged(paths, risks.of(read).addedTo(read), reader, nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);
         }
@@ -64,14 +64,15 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         try (var reader = new StatusReader(paths, new StatusReader.Options("quorate", limit, Optional.empty()))) {
             var status = reader.read(nowMs, text -> text);
             // The wait for a silent member takes as long as its fencing may, which would outdate all else.
-            return judged(reader.isOutdated(status) ? reader.read(nowMs, text -> text) : status, reader, nowMs);
+            return judged(paths, reader.isOutdated(status) ? reader.read(nowMs, text -> text) : status, reader, nowMs);
         } catch (IOException failed) {
             return unread(failed.getMessage(), nowMs);
         }
     }
 
-    private static HealthReport judged(ClusterStatus status, StatusReader reader, long nowMs) throws IOException {
-        var health = Health.of(Survey.local(status));
+    private static HealthReport judged(Paths paths, ClusterStatus status, StatusReader reader, long nowMs)
+            throws IOException {
+        var health = UnfitNode.explainDrain(Health.of(Survey.local(status)), paths);
         return new HealthReport(status, status.member() ? health : health.outside(reader.absence()), nowMs);
     }
 
