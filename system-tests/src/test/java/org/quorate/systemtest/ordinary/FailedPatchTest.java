@@ -36,8 +36,8 @@ class FailedPatchTest extends OnDrilledCluster {
         try (var meter = cluster.meter()) {
             String report = quorate(1, 1, "node patch --force -- ': > /etc/broken'");
 
-            assertThat(report).contains("try services on node2, has failed", "it is broken")
-                    .containsPattern("drain node3 +not taken");
+            assertThat(report).contains("try services on node2, has failed", "it is broken",
+                    "Patched: node2; not patched: node3, node1").containsPattern("drain node3 +not taken");
             meter.assertAgreesWith(report);
         }
         assertThat(owner()).isEqualTo(node(1));

@@ -219,7 +219,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
     void aNodeThatTheAdministratorHasDrainedIsPatchedAloneAndStaysDrained() {
         sh(node(1), "quorate node drain node3");
 
-        assertThat(quorate(1, 1, "node patch -n -- echo 'a b'")).contains("'a b'", "node3 is drained");
+        assertThat(quorate(1, 1, "node patch -n -- echo 'a b'")).contains("'a b'", "alone with '--node node3'");
         quorate(1, 0, "node patch --node node3 --force -- touch '/var/a b'");
 
         assertThat(sh(node(3), "ls '/var/a b' && quorate status")).contains("node3 is drained");
@@ -234,6 +234,20 @@ class InterruptedWalkTest extends OnDrilledCluster {
         quorate(3, 0, "drill --abort");
 
         assertThat(owner()).isEqualTo(node(1));
+    }
+
+    @Test
+    void aServiceThatSomebodyHasStoppedIsNotPutBack() {
+        quorate(2, 0, "drill --node node2 --hold 1h --force --no-wait");
+        cluster.await("it has moved", () -> cluster.owner().equals(Optional.of(node(2))));
+
+        sh(node(3), "clusvcadm -d shop");
+
+        try {
+            assertThat(quorate(3, 1, "drill --continue")).containsPattern("put shop back on node1 +skipped");
+        } finally {
+            sh(node(3), "clusvcadm -e shop");
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.quorate.tools.admin.walk;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.walk.Journal;
 
 /** How the command ends, and its last line. */
@@ -30,11 +32,30 @@ record Conclusion(Result result, String message) {
         String drained = journal.drained().map(node -> node + " stays drained; when it is fit for services, run"
                 + " 'quorate node resume " + node + "'").orElse("");
         if (!journal.failures().isEmpty()) {
-            return new Conclusion(Result.FAILED, String.join("; ", journal.failures())
-                    + (drained.isEmpty() ? "" : ". " + drained));
+            return new Conclusion(Result.FAILED, Stream.of(String.join("; ", journal.failures()),
+                    progress(journal).orElse(""), drained).filter(part -> !part.isEmpty())
+                    .reduce((first, next) -> first + (first.matches("(?s).*[.?!]") ? " " : ". ") + next).orElseThrow());
         }
         String end = drained.isEmpty() ? "" : " " + drained + ".";
-        return journal.isAborted() ? new Conclusion(Result.ABORTED, "It was aborted, and has cleaned up." + end)
+        return journal.isAborted() ? new Conclusion(Result.ABORTED, "It was aborted, and has cleaned up."
+                + progress(journal).map(words -> " " + words + ".").orElse("") + end)
                 : new Conclusion(Result.PASSED, "All steps have passed." + end);
+    }
+
+    /** Names the nodes of a patch that has passed, and to which no service has come afterwards. */
+    static Optional<String> untried(Journal journal) {
+        var course = new Course(journal);
+        var nodes = course.nodesWithWork().stream().filter(node -> !course.isTried(node)).toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of("No service has been tried on "
+                + String.join(", ", nodes) + " since the patch; 'quorate drill' does that.");
+    }
+
+    /** Says how far a patch has come that has left its nodes in different states. */
+    private static Optional<String> progress(Journal journal) {
+        var course = new Course(journal);
+        var patched = course.nodesWithWork().stream().filter(course::isPatched).toList();
+        var others = course.nodesWithWork().stream().filter(node -> !patched.contains(node)).toList();
+        return patched.isEmpty() || others.isEmpty() ? Optional.empty()
+                : Optional.of("Patched: " + String.join(", ", patched) + "; not patched: " + String.join(", ", others));
     }
 }

@@ -107,6 +107,27 @@ record Course(Journal journal) {
                 && !journal.has(index, Outcome.PASSED) && !journal.has(index, Outcome.SKIPPED));
     }
 
+    /** The nodes of a patch, without those that have said that they have nothing to do. */
+    List<String> nodesWithWork() {
+        return journal.steps().stream().filter(WalkStep::patches).map(WalkStep::node).distinct()
+                .filter(node -> !hasNoWork(node)).toList();
+    }
+
+    /** Whether the command of a node has passed, and its reboot has passed or was not needed. */
+    boolean isPatched(String node) {
+        return !any(index -> journal.step(index).patches() && journal.step(index).node().equals(node)
+                && !journal.has(index, Outcome.PASSED)
+                && !(journal.step(index).kind() == Kind.REBOOT && journal.has(index, Outcome.SKIPPED)));
+    }
+
+    /** Whether a service has come to a node after the last step of its patch. */
+    boolean isTried(String node) {
+        long patchedMs = journal.indexes()
+                .filter(index -> journal.step(index).patches() && journal.step(index).node().equals(node))
+                .flatMap(index -> journal.ending(index).stream()).mapToLong(Journal.Ending::atMs).max().orElse(0);
+        return journal.outages(0).stream().anyMatch(one -> one.to().equals(node) && one.endedMs() >= patchedMs);
+    }
+
     private boolean hasNoWork(String node) {
         return any(index -> journal.step(index).equals(new WalkStep(Kind.ASK, node))
                 && journal.has(index, Outcome.SKIPPED));

@@ -70,7 +70,7 @@ record ServiceMoves(StepContext context) {
             context.awaitSettled();
         }
         bring(service);
-        return Walk.Taken.PASSED;
+        return runsOnNode(service) ? Walk.Taken.PASSED : Walk.Taken.skipped("it does not run, and was not started");
     }
 
     private Optional<String> hindrance(String service, ClusterStatus status) {

@@ -255,7 +255,12 @@ public final class WalkOptions {
         for (int index = 0; index < journal.steps().size(); index++) {
             say(index + 1 + ". " + journal.steps().get(index).words()
                     + journal.ending(index)
-                    .map(end -> end.outcome() == Journal.Outcome.FAILED ? " (failed)" : " (done)").orElse(""));
+                    .map(end -> switch (end.outcome()) {
+                        case PASSED -> " (done)";
+                        case SKIPPED -> " (skipped)";
+                        case FAILED -> " (failed)";
+                        case STOPPED -> " (aborted)";
+                    }).orElse(""));
         }
         notes.forEach(this::say);
     }
@@ -277,6 +282,9 @@ public final class WalkOptions {
             out.println(new ReportText(report).text());
         }
         out.flush();
+        if (end.result() == Result.PASSED) {
+            Conclusion.untried(ended.journal()).ifPresent(this::say);
+        }
         if (end.result().exitStatus() == 0) {
             say(end.message());
         } else {

@@ -130,6 +130,10 @@ final class WalkPlanner {
             if (drains && mode.patches() && !node.equals(nodes.getLast()) && owned().findAny().isPresent()) {
                 steps.add(new WalkStep(Kind.TRY, node.name()));
             }
+            if (!work.isEmpty() && node.maintenance()) {
+                notes.add(node.name() + " is drained, and stays so." + (nodes.size() == 1 ? ""
+                        : " Resume it first, or visit it alone with '--node " + node.name() + "'."));
+            }
             if (!work.isEmpty()) {
                 noteInterruptions("As the services run now, the visit to " + node.name() + " interrupts ",
                         active.effectOfFailure(node.name()));

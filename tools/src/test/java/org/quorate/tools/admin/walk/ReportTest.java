@@ -3,6 +3,7 @@ package org.quorate.tools.admin.walk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.walk.Journal;
 import org.quorate.walk.Journal.Outcome;
@@ -38,6 +39,31 @@ class ReportTest {
                 .matches("(?s)Service .*\nweb +29.0 s +1 +29.0 s +runs on a\n.*")
                 .containsPattern("\nweb +\\.{2}#{29}\\.{29}\n").containsPattern("\na +\\.!\\.{28}d\\.{29}\n")
                 .containsSubsequence("step 1 begins: drain a", "web stops on a", "web runs on a");
+    }
+
+    @Test
+    void aPatchThatHasPassedNamesTheNodesOnWhichNoServiceWasTried() {
+        var patch = patchOf("a", "b", "c");
+        patch.end(0, Outcome.PASSED, "", 1000);
+        patch.amend(new Outage(WEB, "b", "a", 2000, 2500));
+        patch.end(1, Outcome.PASSED, "", 3000);
+        patch.amend(new Outage(WEB, "a", "c", 4000, 4500));
+        patch.end(2, Outcome.PASSED, "", 5000);
+
+        assertThat(Conclusion.untried(patch).orElseThrow()).startsWith("No service has been tried on b, c ");
+    }
+
+    @Test
+    void aPatchThatHasFailedSaysHowFarItHasCome() {
+        var patch = patchOf("a", "b", "c");
+        patch.end(0, Outcome.PASSED, "", 1000);
+        patch.end(1, Outcome.FAILED, "is it on?", 2000);
+
+        assertThat(Conclusion.of(patch).message()).endsWith("is it on? Patched: a; not patched: b, c");
+    }
+
+    private static Journal patchOf(String... nodes) {
+        return Journal.of("node patch", "", Stream.of(nodes).map(node -> new WalkStep(Kind.RUN, node)).toList(), 0);
     }
 
     @Test
