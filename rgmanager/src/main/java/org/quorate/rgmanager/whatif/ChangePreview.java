@@ -216,7 +216,9 @@ public final class ChangePreview {
         var reply = cluster.order(eventOf(order, next)).orElse(null);
         if (reply instanceof RgReply.Ended ended && missesItsNode(order, ended)) {
             fails = true;
-            remarks.add(order.service() + " would not start on " + order.node());
+            boolean managed = state.managers().stream().map(next::nameOf).anyMatch(order.node()::equals);
+            remarks.add(order.service() + " would not start on " + order.node()
+                    + (managed ? "" : ", because that node is not in the cluster, or its rgmanager does not run"));
         } else if (reply instanceof RgReply.Ended ended && ended.result() != ServiceResult.SUCCESS) {
             fails |= ended.result().exitStatus() != 0;
             remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "

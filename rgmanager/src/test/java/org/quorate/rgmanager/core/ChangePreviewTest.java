@@ -140,6 +140,20 @@ class ChangePreviewTest {
     }
 
     @Test
+    void aMoveToAnAbsentNodeSaysThatItIsAbsent() {
+        var cluster = started(PAIR.formatted(""));
+        cluster.world.node(2).staysOff = true;
+        cluster.world.crash(cluster.world.node(2));
+        cluster.pass(30);
+        var effect = cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.RELOCATE, "a", "n2")),
+                Map.of());
+
+        assertThat(effect.remarks()).as("%s", effect).singleElement().asString()
+                .startsWith("a would not start on n2, because that node is not in the cluster");
+        assertThat(effect.fails()).isTrue();
+    }
+
+    @Test
     void maintenanceMovesWhatCanMoveAndStrandsTheRest() {
         String services = DOMAINS + "<service name='a' domain='first1'/><service name='b' domain='only1'/>";
 
