@@ -10,15 +10,15 @@ final class OtherVerbs {
     static final String TABLE = """
             service start: service enable|resource (enable|start)
             service stop: service disable|resource (disable|stop)
-            service move: (service|resource) (relocate|migrate|promote|switchover)|resource move
+            service move: (service|resource) (relocate|migrate|promote|switchover)|(resource )?move|relocate|migrate
             service pause: (service|resource) (unmanage|freeze|maintenance)
             service resume: (service|resource) (manage|unfreeze|unpause)
             service clear: (service|resource) (cleanup|refresh|failcount|unban|unmove)|resource clear
             service add: (service|resource) (create|group|clone|promotable)
             service remove: service delete|resource (delete|remove)
             service set: (service|resource) (update|meta|op)|constraint (order|colocation)
-            service restart: resource restart
-            service ban: resource ban
+            service restart: (resource )?restart
+            service ban: (resource )?ban
             service prefer: constraint
             agents: (service|resource|stonith|fence) (describe|agents)|(resource|stonith) list
             config show: (service|resource) config|cluster cib|configure show

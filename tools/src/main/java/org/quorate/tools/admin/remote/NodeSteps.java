@@ -103,7 +103,9 @@ public final class NodeSteps {
     /** A line for each node on which a script has failed. */
     public static List<String> failures(List<Map.Entry<String, NodeShell.Result>> all, UnaryOperator<String> remedy) {
         return all.stream().filter(result -> !result.getValue().success())
-                .map(result -> result.getKey() + ": " + result.getValue().reason() + remedy.apply(result.getKey()))
+                .map(result -> result.getKey() + ": " + result.getValue().reason()
+                        + (result.getValue().reason().contains("ssh: Could not resolve hostname")
+                                ? "; add the name to /etc/hosts on every node" : remedy.apply(result.getKey())))
                 .toList();
     }
 

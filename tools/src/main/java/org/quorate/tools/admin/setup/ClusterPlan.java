@@ -46,7 +46,8 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
             throw new IllegalArgumentException("a single node needs no arbiter; leave out --arbiter");
         }
         if (watchdog && nodes.size() == 2 && arbiter.isEmpty()) {
-            throw new IllegalArgumentException("a watchdog cannot decide between two nodes; add --arbiter");
+            throw new IllegalArgumentException("a watchdog cannot decide between two nodes; fence them by their"
+                    + " hypervisor or boards with -a, or add --arbiter");
         }
     }
 

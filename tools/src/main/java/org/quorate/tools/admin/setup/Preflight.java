@@ -3,8 +3,10 @@ package org.quorate.tools.admin.setup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.WatchdogConfig;
@@ -89,13 +91,15 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     /** Files from an earlier run are fine. Files of another cluster are not. */
     List<String> fileProblems(Optional<FencePlan> fencing) {
         var problems = new ArrayList<>(keyProblems());
+        var holders = new LinkedHashMap<String, StringJoiner>();
         for (var node : nodes) {
-            node.file(CONFIGURATION).flatMap(bytes -> configurationProblem(bytes, fencing))
-                    .ifPresent(problem -> problems.add(node + ": /etc/cluster/cluster.conf " + problem));
+            node.file(CONFIGURATION).flatMap(bytes -> configurationProblem(bytes, fencing)).ifPresent(problem ->
+                    holders.computeIfAbsent(problem, _ -> new StringJoiner(", ")).add(node.toString()));
             if (node.isRunning() && (node.file(KEY).isEmpty() || node.file(CONFIGURATION).isEmpty())) {
                 problems.add(node + ": daemons run, but the key or cluster.conf is missing; stop them");
             }
         }
+        holders.forEach((problem, names) -> problems.add(names + ": /etc/cluster/cluster.conf " + problem));
         return problems;
     }
 
@@ -105,20 +109,22 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
             return Optional.of("is not valid; check it with ccs_config_validate, or remove it");
         }
         var existing = reading.config().orElseThrow();
+        String otherwise = ", use 'quorate config edit', or start again after 'quorate destroy " + existing.name()
+                + "'";
         if (!plan.matches(existing)) {
             return Optional.of("describes cluster " + existing.name() + " of " + String.join(" ", existing.nodeNames())
-                    + "; give those names, or use 'quorate config edit'");
+                    + "; give those names" + otherwise);
         } else if (fencing.isPresent() && !plan.fencesAlike(existing, fencing.get())) {
-            return Optional.of("has other fence settings; leave out the fence options, or use 'quorate config edit'");
+            return Optional.of("has other fence settings; leave out the fence options" + otherwise);
         } else if (plan.arbiter().isPresent()
                 && !plan.arbiter().equals(QuorumDiskConfig.of(existing).flatMap(QuorumDiskConfig::arbiter))) {
-            return Optional.of("does not name this arbiter; leave out --arbiter, or use 'quorate config edit'");
+            return Optional.of("does not name this arbiter; leave out --arbiter" + otherwise);
         } else if (!plan.namesAlike(existing)) {
-            return Optional.of("has other altnames or ids; leave out those options, or use 'quorate config edit'");
+            return Optional.of("has other altnames or ids; leave out those options" + otherwise);
         } else if (plan.watchdog() && WatchdogConfig.of(existing).isEmpty()) {
-            return Optional.of("has no watchdog; leave out --watchdog, or use 'quorate config edit'");
+            return Optional.of("has no watchdog; leave out --watchdog" + otherwise);
         } else if (plan.token().filter(token -> !token.equals(existing.totem().token())).isPresent()) {
-            return Optional.of("has another token timeout; leave out --token, or use 'quorate config edit'");
+            return Optional.of("has another token timeout; leave out --token" + otherwise);
         } else if (!Arrays.equals(bytes, existingFile(CONFIGURATION).orElseThrow())) {
             return Optional.of("differs from that of another node; copy the right one to both");
         }

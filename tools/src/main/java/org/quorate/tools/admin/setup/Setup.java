@@ -143,12 +143,12 @@ final class Setup {
                 .filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
                 .map(NodeConfig::name).toList();
         if (unfenced.isEmpty()) {
-            out.println("  * Test fencing, which setup does not do: 'quorate node fence NODE' must power-cycle that"
-                    + " very node.");
+            out.println("  * Test fencing, which setup does not do: 'quorate drill --fence' resets each node in"
+                    + " turn.");
             if (config.cman().twoNode() && config.root().children("fence_daemon")
                     .allMatch(daemon -> daemon.attribute("race_delay").isEmpty())) {
-                out.println("  * Run 'quorate drill --fence'. Until it has timed the fence devices, a failover after a"
-                        + " hang waits about 22 s longer than the token timeout.");
+                out.println("    Until that drill has timed the fence devices, a failover after a hang waits about"
+                        + " 22 s longer than the token timeout.");
             }
         } else if (WatchdogConfig.of(config).isPresent()) {
             out.println("  * Test the watchdog, which setup does not do: a node that runs a service must reset when its"
