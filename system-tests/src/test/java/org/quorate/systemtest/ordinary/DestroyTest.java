@@ -38,6 +38,7 @@ class DestroyTest extends OneCluster {
         exits(0, "quorate resume node2");
         assertThat(cluster.nodes()).allMatch(node -> NodeFiles.exists(node, CONF));
         assertThat(cluster.owner()).isPresent();
+        exits(0, "quorate config set fence_daemon post_join_delay=31");
         var boots = cluster.boots();
 
         exits(0, "quorate destroy ordinary --force");
@@ -49,5 +50,16 @@ class DestroyTest extends OneCluster {
             assertThat(Cluster.asNobody(node, "PATH=/usr/bin:/bin quorate status").out())
                     .startsWith("This machine has no cluster.");
         }
+
+        aNewClusterKnowsNothingOfTheOld();
+    }
+
+    /** The machines have not rebooted, and the new cluster.conf has a lower version than the old one had. */
+    private void aNewClusterKnowsNothingOfTheOld() {
+        assertThat(exits(0, "quorate setup ordinary node1 node2 node3 -a none")).contains("is running on");
+        assertThat(exits(0, "clustat -x")).doesNotContain("service:shop");
+        assertThat(cluster.owner()).isEmpty();
+        assertThat(exits(1, "quorate setup other node1 node2 node3 -a none"))
+                .containsOnlyOnce("'quorate destroy ordinary'");
     }
 }

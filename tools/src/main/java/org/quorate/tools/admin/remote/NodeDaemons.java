@@ -72,10 +72,14 @@ public record NodeDaemons(NodeSteps steps) {
             [ $member = no ] || [ ! -e /run/cluster/cmand.state ] ||
                 { echo "cmand has aborted, because locks were still held here; see /var/log/cluster" >&2; exit 1; }
             """;
-    /** Without cluster.conf and the key, the units and init scripts start nothing. */
+    /**
+     * Without cluster.conf and the key, the units and init scripts start nothing. The daemons' copies of cluster.conf
+     * go too, or the next cluster on this machine would begin with them.
+     */
     private static final String FORGET = """
             set -e
             rm -rf /etc/cluster/cluster.conf /etc/cluster/authkey /etc/cluster/arbiter.key /var/lib/cluster/*
+            rm -f /run/cluster/rgmanager.state* /run/cluster/cluster.conf-joined
             sync -f /etc/cluster /var/lib
             """;
 
