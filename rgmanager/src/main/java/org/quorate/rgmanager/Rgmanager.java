@@ -186,7 +186,10 @@ public final class Rgmanager {
             return present;
         }
         try {
-            return source.parsed(left.document());
+            var last = source.parsed(left.document());
+            // The versions of a cluster only rise. So this is a new or restored cluster, whose file would never count.
+            boolean replaced = last.version() > present.version() && left.running().isEmpty() && left.kept().isEmpty();
+            return replaced ? present : last;
         } catch (IOException useless) {
             LOG.warn("cannot load the configuration of the previous rgmanager: {}", useless.getMessage());
             return present;

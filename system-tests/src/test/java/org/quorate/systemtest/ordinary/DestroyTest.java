@@ -52,6 +52,7 @@ class DestroyTest extends OneCluster {
         }
 
         aNewClusterKnowsNothingOfTheOld();
+        norDoesOneWhoseFilesWereDeletedByHand();
     }
 
     /** The machines have not rebooted, and the new cluster.conf has a lower version than the old one had. */
@@ -61,5 +62,14 @@ class DestroyTest extends OneCluster {
         assertThat(cluster.owner()).isEmpty();
         assertThat(exits(1, "quorate setup other node1 node2 node3 -a none"))
                 .containsOnlyOnce("'quorate destroy ordinary'");
+    }
+
+    private void norDoesOneWhoseFilesWereDeletedByHand() {
+        exits(0, "quorate service add extra ip address=192.168.110.177 && quorate stop --all --force");
+        cluster.nodes().forEach(node -> node.run("sh", "-c", "rm -r /" + CONF + " /var/lib/cluster/*").text());
+
+        exits(0, "quorate setup ordinary node1 node2 node3 -a none");
+
+        assertThat(exits(0, "clustat -x")).doesNotContain("service:extra");
     }
 }
