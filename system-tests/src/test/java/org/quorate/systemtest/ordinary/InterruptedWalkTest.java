@@ -93,6 +93,32 @@ class InterruptedWalkTest extends OnDrilledCluster {
         assertThat(sh(node(1), "cat /var/patched")).hasLineCount(1);
     }
 
+    /** The next driver gives the node 40 s to leave, and then waits because of the frozen service. */
+    @Test
+    void aSlowRebootCountsAlthoughItsDriverHasDied() {
+        sh(node(3), """
+                cp /usr/sbin/reboot /var/reboot
+                sed -i '1a /etc/init.d/rgmanager stop; : > /run/slow; until [ -e /run/go ]; do sleep 0.1; done' \\
+                    /usr/sbin/reboot""");
+        try {
+            quorate(1, 0, "node patch --node node3 --reboot --timeout 90 --force --no-wait");
+            cluster.await("the shutdown", () -> NodeFiles.exists(node(3), "run/slow"));
+
+            cluster.nodes().forEach(node -> sh(node, ": > /var/log/cluster/walk.log"));
+            sh(driver().orElseThrow(), "clusvcadm -Z shop && kill -s KILL " + DRIVER);
+
+            cluster.await("the next driver waits", () -> cluster.nodes().stream().anyMatch(node ->
+                    NodeFiles.text(node, "var/log/cluster/walk.log").contains("the cluster is not well")));
+            sh(node(3), "touch /run/go");
+            cluster.await("node3 is back",
+                    () -> node(1).run("sh", "-c", "clustat | grep 'node3 .*Online, rgmanager'").success());
+            sh(node(1), "clusvcadm -U shop");
+            quorate(1, 0, "node patch --continue");
+        } finally {
+            sh(node(3), "cp /var/reboot /usr/sbin/reboot");
+        }
+    }
+
     @Test
     void anotherMemberFencesTheNodeOfTheCommand() {
         int boots = cluster.boots().get(node(2));

@@ -156,6 +156,10 @@ record NodeResets(StepContext context) {
             throw new Walk.Elsewhere(node() + " cannot watch its own fencing");
         }
         var prediction = requireDispensable();
+        if (context.hasBegun() && rebooted().contains(node())) {
+            // The reset of an earlier driver was slow, and has ended while this one waited for the node.
+            return prediction;
+        }
         var before = active().status();
         begin();
         if (step().kind() == WalkStep.Kind.REBOOT) {
