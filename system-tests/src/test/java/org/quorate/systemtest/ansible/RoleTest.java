@@ -19,6 +19,7 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.DebianRoot;
 import org.quorate.systemtest.kit.Machines;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.OutageMeter;
 import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Reader;
@@ -33,6 +34,7 @@ class RoleTest {
     private static final String PASSWORD = ControlMachine.PASSWORD_MARK + "&<'\"$HOME #ä";
     private static final String BUILT = Version.NUMBER + "-1";
     private static final String NEXT = Version.NUMBER + "-999";
+    private static final String ADDRESS = "192.168.100.30";
 
     @TempDir
     private Path folder;
@@ -149,14 +151,28 @@ class RoleTest {
 
     @Tag("part-rollout")
     @Test
-    void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
-        machines.all().subList(0, 2).forEach(machine -> machines.sh(machine, "nft flush ruleset"));
+    void upgradesThePackagesOfTheLastReleaseByOnePatch() throws Exception {
         startTwoNodesOfTheLastRelease();
-        machines.everywhere("rm /root/.ssh/id_ed25519");
-        ansible.set("quorate_open_firewall", "true");
+        var before = machines.all().subList(0, 2).stream().map(this::daemons).toList();
+
+        try (var meter = new OutageMeter(machines.site().client(), "web", ADDRESS)) {
+            ansible.play().succeeded();
+
+            String report = machines.sh(machines.machine(2), "quorate node patch --continue");
+            System.out.println(report);
+            assertThat(report).containsPattern("(?s)(run the command on node. +passed.*){2}");
+            meter.assertAgreesWith(report);
+        }
+        assertThat(versions()).containsExactly(BUILT, BUILT, "");
+        assertThat(machines.all().subList(0, 2)).map(one -> daemons(one)).doesNotContainAnyElementsOf(before);
+        assertWell();
+    }
+
+    @Tag("part-rollout")
+    @Test
+    void upgradesTheLastReleaseAfterAnInterruptionAndAddsANode() throws Exception {
         String threeNodes = ansible.read("inventory.yml");
-        ansible.write("inventory.yml", threeNodes.replaceFirst(" +node3: .*\n", ""));
-        ansible.set("quorate_two_node", "true");
+        startTwoNodesOfTheLastRelease();
         ansible.set("quorate_check_attempts", "12");
         Blade owner = machines.owner();
         Blade spare = machines.other(owner);
@@ -199,16 +215,22 @@ class RoleTest {
         assertThat(query("/cluster/@config_version")).isEqualTo(version);
     }
 
-    /** That release has no packages here, so its tree is unpacked, as from the archive. */
+    /** The service is that of the inventory, with a server that a client can measure. It runs on node1. */
     private void startTwoNodesOfTheLastRelease() throws Exception {
         for (Blade machine : machines.all()) {
-            machines.deliver(Packages.BUILT, machine);
-            machines.sh(machine, Packages.UNPACK_JAVA);
-            machines.install(Packages.jdkArchives(), machine, "/usr/lib/jvm/runtime/lib/server");
+            machines.sh(machine, """
+                    cat > /usr/local/bin/web <<'END' && mkdir -p /usr/lib/quorate/runtime/lib/server
+                    exec %s
+                    END
+                    sed -i 's|^ExecStart=.*|ExecStart=/bin/sh /usr/local/bin/web|' /etc/systemd/system/web.service
+                    systemctl daemon-reload""".formatted(OutageMeter.SERVER));
+            machines.install(Packages.jdkArchives(), machine, "/usr/lib/quorate/runtime/lib/server");
         }
         for (Blade machine : machines.all().subList(0, 2)) {
-            machines.install(Releases.tree(Releases.LAST), machine);
-            machines.sh(machine, "systemctl daemon-reload");
+            machines.sh(machine, "nft flush ruleset");
+            machines.deliver(Releases.packages(Releases.LAST), machine);
+            machines.sh(machine, "cd /usr/src/quorate && apt-get install -y ./quorate_*.deb ./quorate-agents_*.deb"
+                    + " ./quorate-runtime_*.deb");
         }
         machines.sh(machines.machine(1), """
                 mkdir -p /etc/cluster && cat > /etc/cluster/cluster.conf <<'END' && quorate setup shop node1 node2
@@ -225,10 +247,21 @@ class RoleTest {
                   <fencedevices>
                     <fencedevice name="ipmi" agent="fence_ipmilan" username="admin" password="%s"/>
                   </fencedevices>
-                  <rm><service name="web"><systemd name="app" unit="web.service"/></service></rm>
+                  <rm>
+                    <service name="web" recovery="relocate">
+                      <ip address="%s"/>
+                      <systemd name="app" unit="web.service"/>
+                    </service>
+                  </rm>
                 </cluster>
                 END
-                """.formatted(ControlMachine.PASSWORD_MARK));
+                """.formatted(ControlMachine.PASSWORD_MARK, ADDRESS));
+        machines.owner();
+        machines.sh(machines.machine(1), "quorate service move web node1");
+        machines.everywhere("rm /root/.ssh/id_ed25519");
+        ansible.write("inventory.yml", ansible.read("inventory.yml").replaceFirst(" +node3: .*\n", ""));
+        ansible.set("quorate_open_firewall", "true");
+        ansible.set("quorate_two_node", "true");
     }
 
     private void usePassword(String password) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.quorate.demo.site.Output;
 
-/** The installed trees of earlier releases, built from git's history and kept between builds. */
+/** The installed trees and the packages of earlier releases, built from git's history and kept between builds. */
 public final class Releases {
     /** The commit of 0.1.0. */
     public static final String FIRST = "0f321f5";
@@ -33,8 +33,17 @@ public final class Releases {
             return Path.of(given);
         }
         Needs.tree();
+        return builtBy("former.sh", commit);
+    }
+
+    /** The folder with the packages of a release. */
+    public static Path packages(String commit) {
+        return builtBy("former-packages.sh", commit);
+    }
+
+    private static Path builtBy(String script, String commit) {
         var built = Output.of(Duration.ofMinutes(20),
-                List.of("sh", Build.HOME + "/system-tests/src/test/site/former.sh", Build.HOME.toString(), commit));
+                List.of("sh", Build.HOME + "/system-tests/src/test/site/" + script, Build.HOME.toString(), commit));
         assumeTrue(built.status() != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
         return Path.of(built.text());
     }
