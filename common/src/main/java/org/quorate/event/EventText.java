@@ -1,6 +1,7 @@
 package org.quorate.event;
 
 import java.util.Locale;
+import org.quorate.cause.FailedStart;
 import org.quorate.event.ClusterEvent.FenceTried;
 import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.ClusterEvent.NodeSuspected;
@@ -37,7 +38,8 @@ public final class EventText {
                     + (power == Power.UNKNOWN ? " gave no answer" : " said that it is " + EventKinds.nameOf(power));
             case FenceTried tried -> attempt(tried);
             case NodeFenced fenced -> fencing(fenced);
-            case ServiceChanged change -> step(change) + after(": ", change.why());
+            case ServiceChanged change -> step(change) + after(": ", change.step() != ServiceChanged.Step.START_FAILED
+                    ? change.why() : FailedStart.errorIn(change.why(), change.node()).orElse(change.why()));
             case ClusterEvent.CheckTimedOut(var name, long millis) ->
                     "a check of " + service(name) + " has not ended within " + time(millis);
             case ClusterEvent.ConfigChanged(var version, var node, var by, var how, _) ->

@@ -133,7 +133,8 @@ class QuorateCommandTest extends OneCluster {
         var server = NodeFiles.server(owner());
 
         assertThat(exits(4, "quorate service add shop script name=x file=/etc/init.d/jbo"))
-                .contains("node3 has no /etc/init.d/jbo", "service:shop would not run afterwards");
+                .containsPattern("node. has no /etc/init.d/jbo[^;]*; likewise for node., node.")
+                .contains("service:shop would not run afterwards");
         assertThat(exits(4, "quorate service set shop " + Layout.ADDRESS + " address=192.186.110.100"))
                 .contains("service:shop would not run afterwards");
         assertThat(exits(4, "quorate service set shop max_restars=2 recovery=relocat"))

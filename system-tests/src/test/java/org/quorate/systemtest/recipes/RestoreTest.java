@@ -63,7 +63,7 @@ class RestoreTest {
         machines.sh(first, "quorate service prefer web node1 node2 && quorate service move web node1");
         machines.everywhere("rm -f /usr/sbin/sendmail /usr/lib/sendmail");
         assertThat(machines.sh(first, commands.getLast().line() + " 2>&1; [ $? = 4 ]"))
-                .contains("node3 has no /usr/sbin/sendmail");
+                .containsPattern("node. has no /usr/sbin/sendmail.*; likewise for node., node.");
         machines.everywhere("printf '#!/bin/sh\\ncat >> " + MAIL + "\\n' > /usr/sbin/sendmail"
                 + " && chmod +x /usr/sbin/sendmail");
         reader.follow(commands);

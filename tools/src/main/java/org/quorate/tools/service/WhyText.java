@@ -3,6 +3,7 @@ package org.quorate.tools.service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -56,7 +57,9 @@ public final class WhyText {
         if (explanation.decisions().isEmpty()) {
             text.append("  none recorded by any member\n");
         }
-        explanation.decisions().forEach(this::decision);
+        // Scripts may read what clustat prints, so each of its lines stays complete.
+        UnaryOperator<String> shown = wording == Wording.RHCS ? UnaryOperator.identity() : new SaidOnce()::shorten;
+        explanation.decisions().forEach(one -> decision(one, shown));
         return text.toString();
     }
 
@@ -116,9 +119,9 @@ public final class WhyText {
         return is ? "yes" : "no";
     }
 
-    private void decision(Decision decision) {
+    private void decision(Decision decision, UnaryOperator<String> shown) {
         line("  %s  %s: %s", times.ctime(decision.when()),
                 decision.node() == 0 ? "all members" : view.nameOf(decision.node()), decision.what());
-        line("      %s", decision.why());
+        line("      %s", shown.apply(decision.why()));
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.cause.FailedStart;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.policy.Suitability;
@@ -177,7 +178,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     String didNotStart(String why) {
-        return "it did not start on " + cluster.nameOf(cluster.self()) + because(why);
+        return FailedStart.reason(cluster.nameOf(cluster.self()), why);
     }
 
     String didNotStop(String why) {

@@ -12,6 +12,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.cause.FailedStart;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServicePolicy;
@@ -59,7 +60,9 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
     /** The earlier reasons against members, followed by the refusal of one more. */
     List<String> refused(List<String> refusals, int node, Answer answer) {
         var more = new ArrayList<>(refusals);
-        more.add(cluster.nameOf(node) + ": " + (answer.why().isEmpty() ? answer.result().text() : answer.why()));
+        String name = cluster.nameOf(node);
+        String why = answer.why().isEmpty() ? answer.result().text() : answer.why();
+        more.add(FailedStart.errorIn(why, name).isPresent() ? why : name + ": " + why);
         return more;
     }
 

@@ -34,7 +34,7 @@ public final class AgentExit {
 
     /** What a code of an agent for this type of resources means; of the suite's own as rgmanager always logged it. */
     public static String text(String type, int code) {
-        if (type.equals(OcfName.ELEMENT) && code == NOT_RUNNING) {
+        if (List.of(OcfName.ELEMENT, "systemd").contains(type) && code == NOT_RUNNING) {
             return "not running";
         }
         if (type.equals(OcfName.ELEMENT) && isPromoted(code)) {

@@ -1,7 +1,6 @@
 package org.quorate.tools.admin.change;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -74,14 +73,14 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
     /** Asks whether all members would take the draft, and returns a warning for each program that one misses. */
     private List<String> rehearse() throws IOException {
         try (var ccsd = ActiveConfig.connect(active.paths())) {
-            var lines = new ArrayList<String>();
+            var lines = new NodeLines();
             for (var verdict : ccsd.rehearse(draft).verdicts()) {
                 if (!verdict.refusal().isEmpty()) {
                     throw new IOException(verdict.node() + " would refuse the update: " + verdict.refusal());
                 }
-                verdict.lacks().forEach(lack -> lines.add("Warning: " + verdict.node() + " has no " + lack));
+                verdict.lacks().forEach(lack -> lines.add(verdict.node(), verdict.node() + " has no " + lack));
             }
-            return lines;
+            return lines.merged().map(line -> "Warning: " + line).toList();
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }

@@ -3,7 +3,6 @@ package org.quorate.tools.admin.change;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -87,13 +86,15 @@ record DraftFaults(List<DraftTest> members) {
 
     /** A new fault needs {@code --force}, unless it only concerns the start of a service that stays disabled. */
     Effect effect(Predicate<String> staysDisabled) {
-        var harmless = added().stream().collect(Collectors.partitioningBy(
-                fault -> fault.blocksStart() && staysDisabled.test(fault.service()),
-                Collectors.mapping(DraftTest.Fault::line, Collectors.toCollection(LinkedHashSet::new))));
+        var harmless = new NodeLines();
+        var risky = new NodeLines();
+        members.forEach(member -> member.faults().stream().filter(DraftTest.Fault::isNew).forEach(fault ->
+                (fault.blocksStart() && staysDisabled.test(fault.service()) ? harmless : risky)
+                        .add(member.node(), fault.line())));
         var untested = members.stream().filter(member -> !member.untested().isEmpty())
                 .map(member -> member.node() + " has not tested the change: " + member.untested());
-        var warnings = harmless.get(true).stream().map(line -> "Warning: " + line);
+        var warnings = harmless.merged().map(line -> "Warning: " + line);
         return new Effect(Stream.concat(warnings, remarks()).toList(),
-                List.of(), Stream.concat(harmless.get(false).stream(), untested).toList());
+                List.of(), Stream.concat(risky.merged(), untested).toList());
     }
 }

@@ -41,6 +41,20 @@ class DraftFaultsTest {
     }
 
     @Test
+    void saysOnceWhatSeveralNodesLack() {
+        var faults = new DraftFaults(List.of(lacking("n1", "/opt/n10"), lacking("n2", "/opt/other"),
+                lacking("n10", "/opt/n10")));
+
+        assertThat(faults.effect(_ -> false).objections())
+                .containsExactly("n1 has no /opt/n10; likewise for n10", "n2 has no /opt/other");
+    }
+
+    private static DraftTest lacking(String node, String file) {
+        return new DraftTest(node, List.of(new DraftTest.Fault("service:web", node + " has no " + file, true, true)),
+                "", List.of());
+    }
+
+    @Test
     void notTestedIsNotPassed() {
         assertThat(new DraftFaults(List.of(DraftTest.none("n1", "a mount hangs"))).effect(_ -> true).objections())
                 .containsExactly("n1 has not tested the change: a mount hangs");
