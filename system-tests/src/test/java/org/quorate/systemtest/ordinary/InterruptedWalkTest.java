@@ -59,6 +59,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
                 quorate drill --hold 2 --force > /tmp/drill 2>&1 &
                 until grep -qs '^Step 1' /tmp/drill; do sleep 0.1; done
                 kill $!; wait; cat /tmp/drill""")).contains("interrupted, but it goes on");
+        cluster.await("a driver has taken it", () -> driver().isPresent());
         assertThat(sh(node(3), "quorate status")).contains("quorate drill is running");
         cluster.await("it ends", () -> storedWalk(node(1)).isEmpty() && driver().isEmpty());
 
