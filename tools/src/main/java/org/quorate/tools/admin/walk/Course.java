@@ -100,11 +100,11 @@ record Course(Journal journal) {
                 .findFirst();
     }
 
-    /** Whether the command or the reboot of a node has begun, and not come to a good end. */
+    /** Whether the patch of a node has begun, and not come to a good end. It may only lack its reboot. */
     boolean mayBeUnfit(String node) {
-        return any(index -> journal.step(index).patches() && journal.step(index).node().equals(node)
-                && journal.beginning(index).isPresent()
-                && !journal.has(index, Outcome.PASSED) && !journal.has(index, Outcome.SKIPPED));
+        return !isPatched(node) && any(index -> journal.step(index).patches()
+                && journal.step(index).node().equals(node) && journal.beginning(index).isPresent()
+                && !journal.has(index, Outcome.SKIPPED));
     }
 
     /** The nodes of a patch, without those that have said that they have nothing to do. */

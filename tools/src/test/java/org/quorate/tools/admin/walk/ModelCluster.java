@@ -27,7 +27,7 @@ final class ModelCluster implements WalkStore.Values {
 
     final Map<String, String> attributes = new HashMap<>();
     final Set<String> drained = new TreeSet<>();
-    /** The nodes on which a command or a reboot has begun, and not come to a good end. */
+    /** The nodes on which the command has begun, and whose reboot has not come to a good end. */
     final Set<String> unfit = new TreeSet<>();
     /** The nodes that say that they have nothing to do. */
     final Set<String> idle = new HashSet<>();
@@ -141,7 +141,7 @@ final class ModelCluster implements WalkStore.Values {
                 troubled = true;
                 throw new IOException(SERVICE.repeat(40));
             }
-            if (step.patches()) {
+            if (step.kind() == WalkStep.Kind.REBOOT) {
                 unfit.remove(step.node());
             }
             return Walk.Taken.PASSED;
