@@ -23,7 +23,7 @@ public final class SchemaPage {
 
             *At once* also holds when an attribute is added or removed, and restarts that were counted stay counted.
             In place of a *resource restart*, an OCF agent may [reload](man/rgmanager.md#locks-and-updates) a
-            parameter, and instances restart [one at a time](services.md#changing-one). A new number in
+            parameter, and instances restart [one at a time](replicated-services.md#changing-one). A new number in
             `instances` only starts or stops the difference. A dry run says what an update would do.
 
             Marks: **r** required, **u** unique, **k** key of the resource (references repeat it), *new* newer than
