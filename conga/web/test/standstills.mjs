@@ -193,7 +193,8 @@ async function cut(from, ...others) {
 }
 
 async function offersAMinorityNothingThatStopsTheOthers() {
-  await update(6, 's/post_join_delay="60"/post_join_delay="1"/');
+  // With the default login timeout, the wait for the dead switch would outlast this scenario's short sessions.
+  await update(6, 's/post_join_delay="60"/post_join_delay="1"/; s/<fencedevice /&login_timeout="5" /');
   await sh(2, 'clusvcadm -r web -m amcluster2');
   await open('Overview');
   for (const number of [2, 3]) await powerSwitch(number, false);
@@ -214,8 +215,6 @@ async function offersAMinorityNothingThatStopsTheOthers() {
 }
 
 async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
-  // The dead switch costs its login timeout of 60 s once, however many nodes it serves.
-  page.setDefaultTimeout(100_000);
   await powerSwitch(1, false);
   for (const number of [2, 3]) await request('off', number);
   await open('Overview');
@@ -223,12 +222,9 @@ async function goesOnAfterTheOthersAndTheirSwitchAreGone() {
   await see('This switches off amcluster2, amcluster3.');
   await inspectInBothLanguages('override');
   await fill({ 'I have seen that amcluster2 has no power': true, 'I have seen that amcluster3 has no power': true });
-  // The order asks the switch again, and then fenced tries it.
-  page.setDefaultTimeout(180_000);
   await timed({ machine: 1, daemon: 'fenced', line: 'method 1 failed' }, 'method 1 failed', () =>
     answer({ 'Type days to confirm': 'days' }, 'Switch them off and go on'),
   );
-  page.setDefaultTimeout(45_000);
   await inspectInBothLanguages('not-fenced');
   assert.equal(await request('owners'), '[]');
   for (const name of ['amcluster2', 'amcluster3']) {
