@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.wording.Prose;
 
@@ -126,6 +127,11 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     /** Whether it says that this daemon of that node is missing or silent. */
     public boolean isOfDaemon(String daemon, String node) {
         return is(ProblemKind.DAEMON_MISSING, ProblemKind.DAEMON_HANGS) && names.equals(List.of(node, daemon));
+    }
+
+    /** Whether it says that a service is passing through this state. */
+    public boolean isBusyIn(ServiceState state) {
+        return is(ProblemKind.SERVICE_BUSY) && names.getLast().equals(state.text());
     }
 
     /** The settings that an {@link ProblemKind#INSTANCE_IMPAIRED} is about; may be empty. */

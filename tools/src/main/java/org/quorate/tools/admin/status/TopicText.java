@@ -37,7 +37,7 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
     /** These two titles have RHCS's word for a state, since monitoring reads them. */
     private static String titleOf(HealthProblem problem) {
         String service = ProblemKind.typed(problem.subject());
-        if (problem.is(ProblemKind.SERVICE_BUSY) && problem.names().getLast().equals(ServiceState.STOPPED.text())) {
+        if (problem.isBusyIn(ServiceState.STOPPED)) {
             return service + " is about to start";
         }
         return problem.is(ProblemKind.SERVICE_GIVEN_UP) ? service + " failed, and was given up" : problem.title();
