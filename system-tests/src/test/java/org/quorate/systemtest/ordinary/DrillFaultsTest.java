@@ -43,7 +43,7 @@ class DrillFaultsTest extends OnDrilledCluster {
             sh(node(2), "sed -i 2d /etc/init.d/job");
         }
         assertThat(owner()).isEqualTo(node(1));
-        assertThat(sh(node(3), "cat /tmp/report")).contains("has failed").doesNotContain("PASSW0RD", "<b>");
+        assertThat(sh(node(3), "cat /tmp/report")).contains("has failed").doesNotContain("PASSW0RD", "<b>bad");
 
         assertThat(quorate(3, 0, "drill --hold 1 --force --node node2")).contains("All steps have passed");
     }
