@@ -116,7 +116,7 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     /** The effect on quorum, by the count after a change. */
     public static Effect of(Prediction.Votes votes) {
         String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
-                + " votes present and " + votes.needed() + " needed";
+                + (votes.present() == 1 ? " vote" : " votes") + " present and " + votes.needed() + " needed";
         return votes.quorate() ? NONE.noting("Afterwards " + quorum + ".") : NONE.risking(quorum);
     }
 
