@@ -1,6 +1,8 @@
 package org.quorate.rgmanager;
 
+import java.util.List;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -37,6 +39,7 @@ final class GroupWire {
         var service = ServiceName.parse("any");
         ALL.unpack(ALL.pack(new GroupMessage.Ask(1, 1, 1, ServiceRequest.RELOCATE, service, 0,
                 RequestPurpose.PLAIN, false, "")));
+        ALL.unpack(ALL.pack(new GroupMessage.Write(ServiceRecord.unwritten(service), 1, false, false, List.of())));
         ALL.unpack(ALL.pack(new GroupMessage.Reply(1, 1, 1, ServiceResult.SUCCESS, 0, "")));
     }
 }

@@ -70,7 +70,19 @@ class GroupWireTest {
     void onlyAFailedStartTravelsAsStarted(String form, boolean failed) throws Exception {
         var starting = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STARTING, 5);
 
-        assertForm(form, new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, failed));
+        assertForm(form, new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, failed, 0));
+    }
+
+    @Test
+    void theSuccessorIsAFurtherFieldThatOlderManagersIgnore() throws MalformedFrameException {
+        var stopping = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STOPPING, 5);
+        var write = new GroupMessage.Write(stopping, 2, false, false, List.of(), Intent.RUN, false, 3);
+
+        byte[] sent = new WriteLayout().write(write);
+
+        assertThat(new WriteLayout().read(sent)).isEqualTo(write);
+        assertThat(Cbor.read(sent, WriteLayout.PlainWrite.class))
+                .isEqualTo(new WriteLayout.PlainWrite(stopping, 2, false, false, List.of(), Intent.RUN, false));
     }
 
     @ParameterizedTest

@@ -200,6 +200,7 @@ public final class Services {
             case ServicesEvent.AddressRemoved(var service, var node) ->
                     workers.of(service).checkEarly(node, EarlyChecks.Sign.ADDRESS_REMOVED);
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockWait().late(number);
+            case ServicesEvent.HandoverLate(var service, long number) -> workers.of(service).handover().late(number);
             case ServicesEvent.RecoveryDue(), ServicesEvent.AgentsDue(), ServicesEvent.KeepersDue() -> {
                 // These are handled below, as after every event.
             }
@@ -325,6 +326,9 @@ public final class Services {
     }
 
     private void jobEnded(ServiceName service, Job job, Answer answer) {
+        if (job.isRemoteStart()) {
+            workers.of(service).handover().withdraw("its start was refused");
+        }
         replication.jobEnded(service, job, answer);
         router.jobEnded(service, job, answer);
         reconciler.jobEnded(service, job, answer);

@@ -17,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ProbeExemption;
@@ -157,6 +158,9 @@ public final class ChangePreview {
                         && !before.get(act.service()).runs();
                 (anywhere ? old.nodes().keySet() : List.of(act.target()))
                         .forEach(node -> cluster.agents().mend(act.service(), node));
+                if (act.request() == ServiceRequest.RELOCATE) {
+                    cluster.readiness().mend(act.service(), act.target());
+                }
             }
         });
         failures.plantIn(cluster);

@@ -28,6 +28,11 @@ final class StandInReadiness {
         lacks.values().forEach(ofNode -> ofNode.remove(service));
     }
 
+    /** A move tests its target again, and the snapshot may be older than the repair. */
+    void mend(ServiceName service, int node) {
+        lacks.getOrDefault(node, new TreeMap<>()).remove(service);
+    }
+
     ServicesEvent answer(int node) {
         return new ServicesEvent.ReadinessTested(new TreeMap<>(lacks.getOrDefault(node, Map.of())));
     }

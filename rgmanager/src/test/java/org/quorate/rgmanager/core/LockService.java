@@ -45,6 +45,11 @@ final class LockService {
         return lock(service).holder;
     }
 
+    /** Node ids of those who wait for the lock of a service. */
+    List<Integer> waiting(ServiceName service) {
+        return lock(service).wants.stream().map(Want::node).toList();
+    }
+
     /** Nodes that hold the second lock of a VM. */
     SortedSet<Integer> expecting(ServiceName vm) {
         return arrivals.getOrDefault(vm, new TreeSet<>());

@@ -1,24 +1,31 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
 import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.api.rgmanager.ServiceRequest.STOP_USER;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.whatif.Plan;
 
-/** No move that the cluster chooses goes to a node that lacks something. All services prefer n1, then n2. */
+/** No move that can be avoided goes to a node that lacks something. All services prefer n1, then n2. */
 @ParameterizedClass(name = "central processing: {0}")
 @MethodSource(ProcessingModes.CENTRAL)
 class ReadinessTest {
@@ -142,17 +149,111 @@ class ReadinessTest {
         assertOn("a", 3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, a", "2, a", "2, follower"})
+    void moveStopsNothingIfNoNodeIsReady(int target, String needy) {
+        boot(A + service("follower", "with='a'"));
+        lack(needy, 2, 3);
+
+        var ended = cluster.act(RELOCATE, "a", target);
+
+        assertThat(ended.result()).isEqualTo(ServiceResult.ORIGINAL_OWNER);
+        assertThat(ended.why()).contains("n2", "it has no /etc/init.d/" + needy);
+        assertThat(startsAndStops()).isEmpty();
+    }
+
     @Test
-    void moveWithoutATargetStopsNothingIfNoNodeIsReadyButANamedTargetIsTried() {
+    void movePassesOverANamedNodeThatIsNotReadyAndSaysWhy() {
+        boot(A);
+        lack("a", 2);
+        world.node(2).testTime = Duration.ofSeconds(2);
+
+        assertThat(cluster.act(RELOCATE, "a", 2)).isEqualTo(
+                new RgReply.Ended(ServiceResult.SUCCESS, 3, "n2: not ready, since it has no /etc/init.d/a"));
+        assertThat(cluster.starts()).containsExactly("script:a");
+    }
+
+    @Test
+    void startOnANamedNodeOverrulesAWrongTest() {
+        boot(A);
+        lack("a", 2, 3);
+        cluster.act(RELOCATE, "a", 2);
+
+        cluster.act(DISABLE, "a", 0);
+        cluster.act(ENABLE, "a", 2);
+
+        assertOn("a", 2);
+    }
+
+    @Test
+    void drainTriesANodeThatIsNotReadyIfThereIsNoOther() {
         boot(A);
         lack("a", 2, 3);
 
-        assertThat(cluster.act(RELOCATE, "a", 0).result()).isEqualTo(ServiceResult.ORIGINAL_OWNER);
+        cluster.update(A, 1);
+        cluster.pass(5);
+
+        assertOn("a", 2);
+    }
+
+    @Test
+    void hangingTestDelaysAMoveByItsLimitWhileTheServiceRuns() {
+        boot(A);
+        world.node(2).testTime = Duration.ofHours(1);
+
+        world.ask(world.node(3), new RgRequest.Act(RELOCATE, ServiceName.parse("a"), 2, false));
+        cluster.pass(9);
         assertThat(startsAndStops()).isEmpty();
 
-        cluster.act(RELOCATE, "a", 2);
-        cluster.pass(30);
+        cluster.pass(2);
         assertOn("a", 2);
+    }
+
+    @Test
+    void moveToAReadyNodeDoesNotWaitForTheTestsOfOthers() {
+        boot(A);
+        world.node(1).testTime = Duration.ofHours(1);
+
+        world.ask(world.node(3), new RgRequest.Act(RELOCATE, ServiceName.parse("a"), 2, false));
+        cluster.pass(1);
+
+        assertOn("a", 2);
+    }
+
+    @Test
+    void moveThatWaitsForATestDoesNotUndoALaterStop() {
+        boot(A);
+        world.node(2).testTime = Duration.ofSeconds(3);
+        long move = world.ask(world.node(3), new RgRequest.Act(RELOCATE, ServiceName.parse("a"), 2, false));
+        cluster.pass(1);
+
+        cluster.act(STOP_USER, "a", 0);
+
+        assertThat(cluster.answerTo(move)).isEqualTo(
+                new RgReply.Ended(ServiceResult.INVALID, 0, "service:a was stopped meanwhile"));
+        assertOn("a", 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', n2, true", "n2, n3, true", "n2 n3, n1, false"})
+    void previewOfAMoveToANamedNodeAgreesWithTheMove(String unready, String owner, boolean interrupts) {
+        boot(A);
+        // The snapshot has a lack that was repaired a moment ago.
+        lack("a", 2);
+        cluster.update(A);
+        cluster.pass(1);
+        world.node(2).lacks.clear();
+        var nodes = Stream.of(unready.split(" ")).filter(name -> !name.isEmpty()).toList();
+        nodes.forEach(name -> lack("a", name.charAt(1) - '0'));
+
+        var preview = cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.RELOCATE, "service:a", "n2")),
+                Map.of("service:a", nodes));
+        var ended = cluster.act(RELOCATE, "a", 2);
+
+        assertThat("n" + ended.owner()).isEqualTo(owner);
+        assertThat(preview.fails()).isEqualTo(!owner.equals("n2"));
+        assertThat(preview.services().getFirst().interrupts()).isEqualTo(!startsAndStops().isEmpty())
+                .isEqualTo(interrupts);
     }
 
     @Test

@@ -84,6 +84,8 @@ class StartOutcomesTest extends OrderCases {
             world.durations.put("start script:app", Duration.ofSeconds(20));
             long move = world.ask(world.node(home), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, target, false));
             cluster.pass(5);
+            // A target that returns at once may still get the service, when the request is repeated.
+            world.node(target).staysOff = true;
 
             world.crash(world.node(target));
 

@@ -8,6 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.rgmanager.RgReply;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceResult;
 
 /** What happens while clients wait for a switchover from n1 to n3. */
 class SwitchoverTest {
@@ -60,6 +63,16 @@ class SwitchoverTest {
         assertThat(databases.callsAndChecks).containsSubsequence("n1 demote", "n1 pre promote", "n1 post promote");
         assertThat(databases.began.get("n1 pre promote").until(databases.began.get("n3 promote")))
                 .isLessThan(Duration.ofMillis(400));
+    }
+
+    @Test
+    void aNodeThatIsNotReadyIsRefusedBeforeTheDemotion() {
+        start("db");
+        cluster.world.node(3).lacks.put(ServiceName.parse("db"), "it has no program ip");
+
+        assertThat(cluster.act(RELOCATE, "db", 3)).isEqualTo(
+                new RgReply.Ended(ServiceResult.FAILURE, 1, "n3: not ready, since it has no program ip"));
+        assertThat(databases.callsAndChecks).doesNotContain("n1 demote");
     }
 
     @Test

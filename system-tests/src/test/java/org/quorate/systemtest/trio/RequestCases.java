@@ -90,4 +90,39 @@ interface RequestCases extends Cases {
         trio().awaitOn(2, "work:db");
         trio().awaitOn(1, "work:app");
     }
+
+    @Test
+    @Order(4)
+    default void aMoveIsPreparedWhileTheServiceStillRuns() {
+        String script = "/etc/init.d/worker-moved";
+        String service = """
+                <service name="moved" domain="first1"><ip address="192.168.100.41"/>
+                <script name="moved" file="%s"/></service></rm>
+                <logging><logging_daemon name="rgmanager" debug="on"/></logging>""".formatted(script);
+        trio().at(1, "ln", "-s", "worker", script).text();
+        trio().update("</rm>", service);
+        trio().awaitOn(1, "work:moved");
+        int pid = trio().pid("work:moved");
+
+        Output refused = trio().clusvcadm(2, "-r", "moved", "-m", "amcluster2");
+        assertThat(refused.status()).as(refused.toString()).isEqualTo(239);
+        assertThat(refused.err()).contains("amcluster2", "not ready, since it has no " + script);
+        assertThat(trio().pid("work:moved")).isEqualTo(pid);
+
+        trio().at(3, "ln", "-s", "worker", script).text();
+        Output moved = trio().clusvcadm(2, "-r", "moved", "-m", "amcluster2");
+        assertThat(moved.text()).contains("Warning: service:moved is now running on amcluster3");
+        assertThat(moved.err()).contains("amcluster2: not ready, since it has no " + script);
+        assertThat(logOf(2)).doesNotContainPattern("Starting .* service:moved");
+        trio().await("the log of the target", () -> logOf(3).contains("Service service:moved started"));
+        assertThat(logOf(3)).containsSubsequence("service:moved: stop on amcluster1", "lock of service:moved requested",
+                "lock of ip 192.168.100.41 requested", "Service service:moved is stopped");
+
+        trio().update(service, "</rm>");
+        trio().await("it is gone", () -> trio().where("work:moved").isEmpty());
+    }
+
+    private String logOf(int node) {
+        return trio().at(node, "grep", "-e", "moved", "-e", "100.41", "/var/log/cluster/rgmanager.log").out();
+    }
 }

@@ -107,8 +107,9 @@ class AgentTroubleTest {
                 .doesNotContain("Service service:grid started");
         assertThat(two.logs()).doesNotContain(lacks + ";");
 
-        assertThat(one.run("clusvcadm", "-r", "grid", "-m", "10.77.0.1").err()).contains(lacks + " on 10.77.0.1");
-        assertThat(one.run("clustat", "--why", "grid").out()).contains(lacks + " on 10.77.0.1");
+        assertThat(one.run("clusvcadm", "-r", "grid", "-m", "10.77.0.1").err())
+                .contains("10.77.0.1: not ready, since", "resource agent jobqueue");
+        assertThat(one.run("clustat", "--why", "grid").out()).contains("not ready, since", "resource agent jobqueue");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(one.run("clustat").out())
                 .containsPattern("service:grid +10\\.77\\.0\\.2 +started"));
 

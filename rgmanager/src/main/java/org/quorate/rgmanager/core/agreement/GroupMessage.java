@@ -88,18 +88,19 @@ public sealed interface GroupMessage {
      * @param decided   what was decided with it, for display and for the verdict
      * @param intent    the purpose of the write
      * @param failedStart whether it says that the start has failed; the service stays starting until its stop begins
+     * @param successor node id of the member that is to start the service after the stop that begins; 0 for none
      */
     record Write(ServiceRecord record, long version, boolean event, boolean forChange, List<TypedDecision> decided,
-            Intent intent, boolean failedStart) implements GroupMessage {
+            Intent intent, boolean failedStart, int successor) implements GroupMessage {
         public Write {
             decided = decided == null ? List.of() : List.copyOf(decided);
             intent = intent == null ? Intent.UNKNOWN : intent;
         }
 
-        /** A write that tells of no failed start. */
+        /** A write that tells of no failed start and no move. */
         public Write(ServiceRecord record, long version, boolean event, boolean forChange,
                 List<TypedDecision> decided, Intent intent) {
-            this(record, version, event, forChange, decided, intent, false);
+            this(record, version, event, forChange, decided, intent, false, 0);
         }
 
         /** A write that no administrator asked for. */

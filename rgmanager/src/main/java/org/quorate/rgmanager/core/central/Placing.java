@@ -95,7 +95,7 @@ final class Placing {
     }
 
     EventStep stopAndStart(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
-        return orders.interrupt(service,
+        return orders.handOver(service, nodes,
                 code -> code == ScriptCodes.SUCCESS ? start(service, nodes, then) : then.apply(code));
     }
 

@@ -43,7 +43,7 @@ final class ServiceOperations {
      * @param then given 0, or why it is not stopped
      */
     EventStep stop(ServiceName service, boolean disable, IntFunction<EventStep> then) {
-        return cluster.has(service) ? stop(service, disable, FORWARDS, then)
+        return cluster.has(service) ? stop(service, disable, 0, FORWARDS, then)
                 : then.apply(ServiceResult.NO_SERVICE.code());
     }
 
@@ -62,22 +62,32 @@ final class ServiceOperations {
      * victims, because its locks may stay frozen until they are fenced.
      */
     EventStep interrupt(ServiceName service, IntFunction<EventStep> then) {
-        return cluster.mustKeepRunning(service) ? then.apply(ServiceResult.FENCING.code()) : stop(service, false, then);
+        return handOver(service, List.of(), then);
     }
 
-    private EventStep stop(ServiceName service, boolean disable, int timesLeft, IntFunction<EventStep> then) {
+    /** Interrupts a service that is to start on the first of these members that takes it. */
+    EventStep handOver(ServiceName service, List<Integer> nodes, IntFunction<EventStep> then) {
+        if (cluster.mustKeepRunning(service)) {
+            return then.apply(ServiceResult.FENCING.code());
+        }
+        return cluster.has(service) ? stop(service, false, nodes.isEmpty() ? 0 : nodes.getFirst(), FORWARDS, then)
+                : then.apply(ServiceResult.NO_SERVICE.code());
+    }
+
+    private EventStep stop(ServiceName service, boolean disable, int successor, int timesLeft,
+            IntFunction<EventStep> then) {
         var record = cluster.record(service);
         if (record.frozen()) {
             return then.apply(ServiceResult.FROZEN.code());
         }
         boolean runs = cluster.isOnline(record.owner());
-        var stop = runs ? ServiceRequest.STOP_USER : ServiceRequest.STOP;
-        return new EventStep.Order(whoStops(record), disable ? ServiceRequest.DISABLE : stop, service, 0, answer -> {
+        var stop = disable ? ServiceRequest.DISABLE : runs ? ServiceRequest.STOP_USER : ServiceRequest.STOP;
+        return new EventStep.Order(whoStops(record), stop, service, successor, answer -> {
             boolean moved = answer.result() == ServiceResult.NOT_HERE || answer.result() == ServiceResult.NO_NODE;
             // If the owner is off, a disable only records that the service is stopped, and must be repeated.
             boolean half = disable && answer.result() == ServiceResult.SUCCESS && cluster.record(service).is(STOPPED);
             if (timesLeft > 0 && (moved || half)) {
-                return stop(service, disable, timesLeft - 1, then);
+                return stop(service, disable, successor, timesLeft - 1, then);
             }
             boolean done = answer.result() == ServiceResult.WARNING && !cluster.record(service).is(FAILED);
             return then.apply(done ? ScriptCodes.SUCCESS : answer.result().code());

@@ -87,10 +87,13 @@ final class UserRequests {
         if (refused.isPresent()) {
             return then.apply(refused.get());
         }
-        return preferred(user, nodes -> orders.interrupt(service, code -> code == ScriptCodes.SUCCESS
-                ? placing.moveOrStart(service, NodeLists.last(owner, nodes), true, moved -> then.apply(
-                        moved == owner && owner != user.target() ? ServiceResult.ORIGINAL_OWNER.code() : moved))
-                : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code)));
+        return preferred(user, allowed -> {
+            var nodes = NodeLists.last(owner, allowed);
+            return orders.handOver(service, nodes, code -> code == ScriptCodes.SUCCESS
+                    ? placing.moveOrStart(service, nodes, true, moved -> then.apply(
+                            moved == owner && owner != user.target() ? ServiceResult.ORIGINAL_OWNER.code() : moved))
+                    : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code));
+        });
     }
 
     private EventStep restart(ServiceName service, IntFunction<EventStep> then) {
@@ -100,15 +103,16 @@ final class UserRequests {
                 : then.apply(code == ScriptCodes.FAIL ? ScriptCodes.ERR_ABORT : code));
     }
 
-    /** The members that may run it, the one asked for at the front. */
+    /** The members that may run it and are not passed over, the one asked for at the front. */
     private EventStep preferred(User user, Function<List<Integer>, EventStep> then) {
-        var nodes = cluster.allowed(user.service());
+        var move = new MoveRefusal(user.service(), cluster);
+        var nodes = cluster.allowed(user.service()).stream().filter(node -> move.lack(node).isEmpty()).toList();
         if (user.target() == 0 || user.domain() || nodes.contains(user.target())) {
             return then.apply(user.domain() ? nodes : NodeLists.first(user.target(), nodes));
         }
         return new EventStep.Say(Loudness.WARNING, user.request().words() + " of " + user.service() + ": "
-                + cluster.nameOf(user.target()) + (cluster.mayBeGiven(user.target())
-                        ? " is not in its failover domain" : " is offline") + "; another member takes it",
-                () -> then.apply(nodes));
+                + cluster.nameOf(user.target()) + move.lack(user.target()).map(why -> ": " + why).orElse(
+                        cluster.mayBeGiven(user.target()) ? " is not in its failover domain" : " is offline")
+                + "; another member takes it", () -> then.apply(nodes));
     }
 }

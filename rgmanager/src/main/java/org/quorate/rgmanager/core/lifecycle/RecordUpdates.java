@@ -115,6 +115,9 @@ public final class RecordUpdates {
     private void follow(GroupMessage.Write write) {
         var record = write.record();
         workers.find(record.name()).ifPresent(Worker::lookAtLock);
+        if (write.successor() == context.self()) {
+            workers.of(record.name()).expectStart();
+        }
         if (write.event() && record.is(STARTED)) {
             context.configuration().dependents(record.name()).forEach(context.records()::resume);
         }

@@ -55,6 +55,9 @@ public final class RequestRouter {
     /** So long a client waits for the managers to agree. It takes them milliseconds, unless one of them hangs. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Set<ServiceRequest> ORDERS = EnumSet.of(ENABLE, DISABLE, ServiceRequest.FREEZE, UNFREEZE);
+    /** The requests by which one manager has another start a service. */
+    private static final Set<ServiceRequest> STARTS =
+            EnumSet.of(ServiceRequest.START, ServiceRequest.START_REMOTE, ServiceRequest.START_RECOVER);
 
     private final CoreContext context;
     private final Workers workers;
@@ -99,11 +102,12 @@ public final class RequestRouter {
         }
     }
 
-    /** A move without a named target leaves the choice to the cluster, which has to know the ready nodes. */
+    /** A running service is stopped for a move only when it is known which nodes are ready for it. */
     private void afterTests(long client, RgRequest request) {
-        if (request instanceof RgRequest.Act act && act.request() == RELOCATE && act.target() == 0 && context.agreed()
-                && context.record(act.service()).is(STARTED)) {
-            readiness.after(act.service(), () -> route(client, request));
+        if (request instanceof RgRequest.Act act && charge.isMove(act) && context.agreed()
+                && context.record(act.service()).is(STARTED) && !isThereAlready(act)) {
+            readiness.after(act.service(), act.target(), charge.unlessStopped(act.service(),
+                    () -> route(client, request), reply -> answer(client, reply)));
         } else {
             route(client, request);
         }
@@ -337,6 +341,9 @@ public final class RequestRouter {
     /** Another member's manager asks, or this one asks itself. */
     public void peerAsks(int from, GroupMessage.Ask ask) {
         var key = new PeerCalls.Key(from, ask.joining(), ask.id());
+        if (ask.to() != context.self() && STARTS.contains(ask.request())) {
+            workers.find(ask.service()).ifPresent(worker -> worker.handover().withdraw("another member is asked"));
+        }
         if (ask.to() != context.self() || !peerCalls.isNew(key)) {
             return;
         }

@@ -43,7 +43,8 @@ record TakingCharge(CoreContext context, Probes probes) {
         }
     }
 
-    private Runnable unlessStopped(ServiceName service, Runnable then, Consumer<RgReply> cancelled) {
+    /** Wraps the rest of a request that has to wait, so that it does not undo a later order to stop the service. */
+    Runnable unlessStopped(ServiceName service, Runnable then, Consumer<RgReply> cancelled) {
         long version = context.records().version(service);
         return () -> {
             var intent = context.note(service).intent();
@@ -104,10 +105,17 @@ record TakingCharge(CoreContext context, Probes probes) {
         };
     }
 
-    /** An event master takes an enable on another node for a move. */
     private boolean startsAgain(RgRequest.Act act) {
         return switch (act.request()) {
-            case RESTART, RELOCATE, MIGRATE, CONVALESCE -> true;
+            case RESTART, MIGRATE, CONVALESCE -> true;
+            default -> isMove(act);
+        };
+    }
+
+    /** Whether a request stops a running service to start it on another node. An event master takes an enable so. */
+    boolean isMove(RgRequest.Act act) {
+        return switch (act.request()) {
+            case RELOCATE -> true;
             case ENABLE -> context.central() && act.target() != 0
                     && act.target() != context.record(act.service()).owner();
             default -> false;

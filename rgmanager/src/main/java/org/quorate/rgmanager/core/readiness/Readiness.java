@@ -45,7 +45,7 @@ public final class Readiness {
     /** The services of the next question of this member; empty between events. */
     private final SortedSet<ServiceName> wanted = new TreeSet<>();
     /** The requests that wait for the answers to that question; empty between events. */
-    private final List<Runnable> requests = new ArrayList<>();
+    private final List<Request> requests = new ArrayList<>();
     /** The services that wait for a test, and that another member acts for; each with the end of this one's delay. */
     private final SortedMap<ServiceName, Moment> watched = new TreeMap<>();
     /** The managers of the last agreement that answer questions. */
@@ -60,7 +60,10 @@ public final class Readiness {
      * @param silent   the members that have not answered
      */
     private record Round(SortedMap<ServiceName, Long> versions, int configuration, SortedSet<Integer> silent,
-            Moment end, List<Runnable> requests) {}
+            Moment end, List<Request> requests) {}
+
+    /** An administrator's move, with the node id of its named target or 0. */
+    private record Request(ServiceName service, int target, Runnable then) {}
 
     public Readiness(CoreContext context, AttributeWrites writes) {
         this.context = context;
@@ -73,10 +76,15 @@ public final class Readiness {
         own.survey();
     }
 
-    /** Runs {@code then} once the members have been tested for a service. The managers have agreed. */
-    public void after(ServiceName service, Runnable then) {
+    /**
+     * Runs {@code then} once the members have been tested for a service. The managers have agreed.
+     *
+     * @param target node id of a member whose passed test is enough, or 0. A move is often ordered because the owner
+     *               hangs, and then so may the owner's test
+     */
+    public void after(ServiceName service, int target, Runnable then) {
         wanted.add(service);
-        requests.add(then);
+        requests.add(new Request(service, target, then));
     }
 
     /**
@@ -120,8 +128,18 @@ public final class Readiness {
             var silent = rounds.get(write.value()).silent();
             if (silent.remove(from) && silent.isEmpty()) {
                 end(write.value(), true);
+            } else {
+                releaseReady(rounds.get(write.value()));
             }
         }
+    }
+
+    private void releaseReady(Round round) {
+        var ready = round.requests().stream().filter(one -> context.isOnline(one.target())
+                && !round.silent().contains(one.target())
+                && PlacementRules.written(context).lack(one.service(), one.target()).isEmpty()).toList();
+        round.requests().removeAll(ready);
+        ready.forEach(one -> one.then().run());
     }
 
     private void answer(String id, List<ServiceName> services) {
@@ -153,7 +171,7 @@ public final class Readiness {
             }
             context.changes().touch(service);
         });
-        round.requests().forEach(Runnable::run);
+        round.requests().forEach(one -> one.then().run());
     }
 
     private void send(String name, String value) {

@@ -311,7 +311,13 @@ public final class EventMaster {
     private Answer answer(CentralEvent.User user, EventRun run) {
         var result = ScriptCodes.result(run.result());
         int owner = run.result() > 0 ? run.result() : context.record(user.service()).owner();
-        return new Answer(result, owner, ScriptCodes.isDone(result) ? "" : why(user, result, run));
+        return new Answer(result, owner, ScriptCodes.isDone(result) ? passedOver(user) : why(user, result, run));
+    }
+
+    /** Why a service runs elsewhere than on the named member, if a lack is the reason. */
+    private String passedOver(CentralEvent.User user) {
+        return new MoveRefusal(user.service(), context).lack(user.target())
+                .map(why -> context.nameOf(user.target()) + ": " + why).orElse("");
     }
 
     /** What members or scripts said against it goes before what can be seen. */

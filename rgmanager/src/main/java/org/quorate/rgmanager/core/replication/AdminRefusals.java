@@ -85,8 +85,9 @@ record AdminRefusals(Instances instances) {
             return because(ServiceResult.INVALID, instances.service() + " has instances, and no primary");
         }
         if (target != 0) {
-            return instances.againstPromotion(target).map(why ->
-                    new Answer(ServiceResult.FAILURE, primary, context().nameOf(target) + ": " + why));
+            return instances.againstPromotion(target)
+                    .or(() -> context().lack(instances.service(), target).filter(_ -> primary != 0))
+                    .map(why -> new Answer(ServiceResult.FAILURE, primary, context().nameOf(target) + ": " + why));
         }
         var others = instances.nodes(node -> node != primary && instances.againstPromotion(node).isEmpty());
         var lacks = others.stream().filter(_ -> primary != 0).flatMap(node -> context().lack(instances.service(), node)

@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.request;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceName;
@@ -18,9 +19,7 @@ public record MoveRefusal(ServiceName service, ClusterState cluster) {
         var record = cluster.record(service);
         var rule = new StartRule(cluster, service);
         var reasons = new RefusalReasons(service, cluster);
-        // A frozen service, and one that waits for fencing, have refusals of their own.
-        boolean runs = record.is(STARTED) && !record.frozen() && cluster.isOnline(record.owner())
-                && cluster.victims().isEmpty();
+        boolean runs = runs();
         if (!rule.dependencyMet() && (runs || record.is(STOPPED) && !record.frozen())) {
             return Optional.of(Answer.because(ServiceResult.DEPENDENCY, reasons.dependency()));
         }
@@ -30,10 +29,30 @@ public record MoveRefusal(ServiceName service, ClusterState cluster) {
         if (taken.isPresent() || !runs || target == record.owner()) {
             return taken.map(obstacle -> Answer.because(ServiceResult.DEPENDENCY, obstacle.why()));
         }
-        var nodes = named ? List.of(target) : ServiceContext.without(cluster.online(), record.owner());
+        boolean tried = named && lack(target).isEmpty();
+        // An answer may be cut, so the reason against a named node comes first.
+        var nodes = tried ? List.of(target) : ServiceContext.without(cluster.online(), record.owner()).stream()
+                .sorted(Comparator.comparing(node -> node != target)).toList();
         return nodes.stream().anyMatch(node -> rule.againstNode(node).isEmpty()
-                && (named || rule.rules().lack(service, node).isEmpty())) ? Optional.empty()
+                && (tried || rule.rules().lack(service, node).isEmpty())) ? Optional.empty()
                 : Optional.of(new Answer(ServiceResult.ORIGINAL_OWNER, record.owner(),
                         new ServiceContext(service, cluster).refusedBy(nodes, List.of())));
+    }
+
+    /**
+     * The lack for which a move passes a node over; to be read behind the node's name. A test can be wrong, so it
+     * keeps only a service that runs, and may stay where it is, from a node.
+     */
+    public Optional<String> lack(int node) {
+        var rule = new StartRule(cluster, service);
+        return rule.rules().lack(service, node).filter(_ -> runs() && cluster.isOnline(node)
+                && rule.againstNode(node).isEmpty() && rule.bar(cluster.record(service).owner()).isEmpty());
+    }
+
+    /** A frozen service, and one that waits for fencing, have refusals of their own. */
+    private boolean runs() {
+        var record = cluster.record(service);
+        return record.is(STARTED) && !record.frozen() && cluster.isOnline(record.owner())
+                && cluster.victims().isEmpty();
     }
 }

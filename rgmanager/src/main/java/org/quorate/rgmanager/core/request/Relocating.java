@@ -38,7 +38,7 @@ final class Relocating {
      */
     RequestStep relocate(int preferred, Function<Answer, RequestStep> then) {
         return against(preferred).or(context::againstInterruption).<RequestStep>map(then)
-                .orElseGet(() -> stopFirst(online(preferred), then));
+                .orElseGet(() -> toReadyNode(online(preferred), then));
     }
 
     /**
@@ -65,13 +65,38 @@ final class Relocating {
         return context.cluster().isOnline(preferred) ? preferred : 0;
     }
 
-    private RequestStep stopFirst(int preferred, Function<Answer, RequestStep> then) {
-        return new Stopping(context).stop(START_REMOTE, stopped -> switch (stopped.result()) {
-            case SUCCESS -> place(preferred, START_REMOTE, List.of(), why -> backHome(why, then), then);
-            case FAILURE -> context.markFailed(() -> then.apply(
-                    Answer.because(ServiceResult.ABORTED, stopped.why())));
-            default -> then.apply(stopped);
-        });
+    /** A named member that is not ready is passed over, as it would be after its failed start. */
+    private RequestStep toReadyNode(int preferred, Function<Answer, RequestStep> then) {
+        var lack = new MoveRefusal(context.name(), context.cluster()).lack(preferred);
+        if (lack.isEmpty() || context.record().owner() != context.self()) {
+            return stopFirst(preferred, List.of(), then);
+        }
+        var refusals = context.refused(List.of(), preferred, Answer.because(ServiceResult.FAILURE, lack.get()));
+        return new RequestStep.Decide("pass over " + context.cluster().nameOf(preferred), lack.get(),
+                () -> stopFirst(0, refusals, explaining(refusals, then)));
+    }
+
+    /** Tells why a move has succeeded on another member than the named one. */
+    private static Function<Answer, RequestStep> explaining(List<String> refusals, Function<Answer, RequestStep> then) {
+        return answer -> then.apply(answer.result() == ServiceResult.SUCCESS && answer.why().isEmpty()
+                ? new Answer(answer.result(), answer.owner(), String.join("; ", refusals)) : answer);
+    }
+
+    private RequestStep stopFirst(int preferred, List<String> refusals, Function<Answer, RequestStep> then) {
+        int successor = preferred != 0 ? preferred : context.best(candidates(START_REMOTE)).orElse(0);
+        return new RequestStep.HandOver(successor, () -> new Stopping(context).stop(START_REMOTE,
+                stopped -> switch (stopped.result()) {
+                    case SUCCESS -> place(preferred, START_REMOTE, refusals, why -> backHome(why, then), then);
+                    case FAILURE -> context.markFailed(() -> then.apply(
+                            Answer.because(ServiceResult.ABORTED, stopped.why())));
+                    default -> then.apply(stopped);
+                }));
+    }
+
+    /** A healthy service that may stay here is better off than on a node that is known to lack something. */
+    private List<Integer> candidates(ServiceRequest how) {
+        return context.others().stream().filter(node -> how != START_REMOTE || context.barredHere().isPresent()
+                || context.cluster().lack(context.name(), node).isEmpty()).toList();
     }
 
     /**
@@ -85,9 +110,7 @@ final class Relocating {
         if (isCancelled()) {
             return then.apply(context.cancelled());
         }
-        // A healthy service that may stay here is better off than on a node that is known to lack something.
-        var others = context.others().stream().filter(node -> how != START_REMOTE || context.barredHere().isPresent()
-                || context.cluster().lack(context.name(), node).isEmpty()).toList();
+        var others = candidates(how);
         if (preferred == context.self() && context.barredHere().isPresent()) {
             var no = Answer.because(ServiceResult.FAILURE, context.barredHere().get());
             return next(others, how, context.refused(refusals, preferred, no), nowhere, then);
@@ -105,9 +128,7 @@ final class Relocating {
         var rest = ServiceContext.without(others, preferred);
         return new Round(StartRound.Occasion.NAMED_NODE, how, then, (_, refused) -> {
             var all = context.refused(refusals, refused);
-            return next(rest, START_RECOVER, all, nowhere, answer -> then.apply(
-                    answer.result() == ServiceResult.SUCCESS && answer.why().isEmpty()
-                            ? new Answer(answer.result(), answer.owner(), String.join("; ", all)) : answer));
+            return next(rest, START_RECOVER, all, nowhere, explaining(all, then));
         }).among(List.of(preferred));
     }
 

@@ -57,7 +57,10 @@ public final class RequestPlans {
         }
         return switch (request) {
             case START, START_RECOVER, START_REMOTE, ENABLE -> start(request, context, target, purpose);
-            case STOP, STOP_USER, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, purpose);
+            // The event master moves a service by a stop that names the next node, and a start.
+            case STOP_USER -> new RequestStep.HandOver(cluster.central() && purpose == RequestPurpose.PLAIN
+                    ? target : 0, () -> stop(request, context, purpose));
+            case STOP, STOP_RECOVER, STOP_EXITING, DISABLE -> stop(request, context, purpose);
             case RESTART -> restart(context);
             case RELOCATE -> new Relocating(context).relocate(target, answer -> answer);
             case STATUS -> purpose == RequestPurpose.AFTER_ADOPTION ? new Checking(context).checkAdopted()

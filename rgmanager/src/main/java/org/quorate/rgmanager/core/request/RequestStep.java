@@ -140,6 +140,9 @@ public sealed interface RequestStep {
     /** What is written from here on is for this reason, and not any more for that of the request. */
     record Because(String why, Supplier<RequestStep> then) implements RequestStep {}
 
+    /** The stop that follows is for a move to this member, which may queue for the locks meanwhile; 0 for none. */
+    record HandOver(int successor, Supplier<RequestStep> then) implements RequestStep {}
+
     /** Something is decided for which nothing is written. */
     record Decide(DecisionKind kind, String what, String why, Supplier<RequestStep> then) implements RequestStep {
         /** A decision that does not bear on the verdict. */

@@ -37,6 +37,8 @@ final class RequestSteps {
                     new RequestStep.Await(condition, limit, () -> whenAnswered(next.get(), then));
             case RequestStep.Because(var why, var next) ->
                     new RequestStep.Because(why, () -> whenAnswered(next.get(), then));
+            case RequestStep.HandOver(int successor, var next) ->
+                    new RequestStep.HandOver(successor, () -> whenAnswered(next.get(), then));
             case RequestStep.Decide(var kind, var what, var why, var next) -> new RequestStep.Decide(kind, what, why,
                     () -> whenAnswered(next.get(), then));
             case RequestStep.Alert(var line, var more, var next) -> new RequestStep.Alert(line, more,

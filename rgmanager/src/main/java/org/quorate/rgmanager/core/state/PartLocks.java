@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -54,6 +55,8 @@ public final class PartLocks {
         private final SortedSet<ServiceName> waiting = new TreeSet<>();
         /** Services that could not stop it and go on without it: it stays theirs until the node is off. */
         private final SortedSet<ServiceName> stuck = new TreeSet<>();
+        /** Present until the grant if it was requested ahead of its turn. */
+        private Optional<Turn> turn = Optional.empty();
 
         Entry(long number, boolean shared) {
             this.number = number;
@@ -70,6 +73,9 @@ public final class PartLocks {
             users.add(service);
         }
     }
+
+    /** The service that has queued for a lock ahead of its turn, and whether it has all earlier locks by now. */
+    private record Turn(ServiceName service, BooleanSupplier hasCome) {}
 
     PartLocks(CoreContext context) {
         this.context = context;
@@ -143,6 +149,7 @@ public final class PartLocks {
             if (reserver(part).isPresent() && !uses(service, part)) {
                 // The lock must stay free for the node that has reserved it.
                 giveUp(service, claimed(service).stream().filter(part::equals).toList(), part + " is reserved");
+                awaitOnly(service, part);
                 refused.add(service);
                 return false;
             }
@@ -152,6 +159,30 @@ public final class PartLocks {
             }
         }
         return true;
+    }
+
+    /**
+     * Queues for the parts of a service that another node still holds, up to the first that it does not hold alone.
+     * The order of the locks is kept: one that is granted before an earlier one is released at once.
+     *
+     * @param hasLock whether the lock of the service itself has been granted, which comes first
+     */
+    public void queueAhead(ServiceName service, BooleanSupplier hasLock) {
+        var by = context.configuration();
+        for (var part : by.parts(service)) {
+            if (by.isShared(part) || entries.containsKey(part) || reserver(part).isPresent()) {
+                return;
+            }
+            take(service, part, by);
+            entries.get(part).turn = Optional.of(new Turn(service, () -> hasLock.getAsBoolean()
+                    && by.parts(service).headSet(part).stream().allMatch(earlier -> isGrantedTo(service, earlier))));
+        }
+    }
+
+    private boolean isGrantedTo(ServiceName service, Part part) {
+        var entry = entries.get(part);
+        return entry != null && entry.held
+                && (entry.users.isEmpty() ? entry.waiting : entry.users).contains(service);
     }
 
     /** Another node that may have a part without its lock, unless several nodes may have that part. */
@@ -164,9 +195,10 @@ public final class PartLocks {
         return entries.containsKey(part) && entries.get(part).users.contains(service);
     }
 
-    /** An update may have put this part before one that the service was waiting for. */
+    /** An update may have put this part before one that the service was waiting for. A request with a turn can stay. */
     private void awaitOnly(ServiceName service, Part part) {
         var others = claimed(service).stream().filter(other -> !other.equals(part)
+                && entries.get(other).turn.filter(turn -> turn.service().equals(service)).isEmpty()
                 && entries.get(other).waiting.contains(service) && !entries.get(other).users.contains(service));
         giveUp(service, others.toList(), service + " needs " + part + " first");
     }
@@ -300,8 +332,12 @@ public final class PartLocks {
     /** The lock of a part is held by this node now. */
     public void granted(Part part, long number) {
         asked(part, number).ifPresent(entry -> {
+            var early = entry.turn.filter(turn -> !turn.hasCome().getAsBoolean());
+            entry.turn = Optional.empty();
             entry.held = true;
             wake(entry);
+            early.map(Turn::service).filter(entry.waiting::contains).ifPresent(service ->
+                    giveUp(service, List.of(part), service + " needs another lock first"));
         });
     }
 

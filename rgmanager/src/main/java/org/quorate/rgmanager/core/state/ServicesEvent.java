@@ -203,6 +203,9 @@ public sealed interface ServicesEvent {
     /** This node's test has ended, with a line for each service for which it lacks something. */
     record ReadinessTested(Map<ServiceName, String> lacks) implements ServicesEvent {}
 
+    /** The request with this number, made ahead of a start, may have waited long enough for that start. */
+    record HandoverLate(ServiceName service, long number) implements ServicesEvent {}
+
     /** The members may have had their time for a test of their readiness. */
     record ReadinessDue() implements ServicesEvent {}
 

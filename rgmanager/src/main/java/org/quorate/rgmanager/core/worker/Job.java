@@ -58,7 +58,7 @@ public record Job(ServiceRequest request, int target, RequestPurpose purpose, Or
     }
 
     /** Whether another manager asks for a start here, and keeps its own worker busy until it has the answer. */
-    boolean isRemoteStart() {
+    public boolean isRemoteStart() {
         return origin instanceof Origin.Peer
                 && (request == ServiceRequest.START_REMOTE || request == ServiceRequest.START_RECOVER);
     }

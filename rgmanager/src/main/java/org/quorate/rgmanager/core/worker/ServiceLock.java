@@ -20,6 +20,11 @@ public final class ServiceLock {
     private boolean held;
     /** The number of the latest request; only grows, and answers to earlier ones are ignored. */
     private long number;
+    /** How far a request ahead of a start has come; {@link #asked} is true unless this is NONE. */
+    private Ahead ahead = Ahead.NONE;
+
+    /** A grant that no start has taken up counts as still on its way, so nothing is done under it. */
+    private enum Ahead { NONE, QUEUED, GRANTED }
 
     ServiceLock(ServiceName service, CoreContext context, BooleanSupplier resourcesMayRun) {
         this.resourcesMayRun = resourcesMayRun;
@@ -46,8 +51,25 @@ public final class ServiceLock {
         held = true;
     }
 
-    /** Asks for it, if that is not done yet. */
+    /** Asks for it ahead of a start, and then for the locks of the parts. It is neither held nor requested. */
+    void queueAhead() {
+        takeUnlessAsked();
+        ahead = Ahead.QUEUED;
+        context.parts().queueAhead(service, () -> held || ahead == Ahead.GRANTED);
+    }
+
+    /** Whether it was requested ahead of a start that has not come. */
+    boolean isAhead() {
+        return ahead != Ahead.NONE;
+    }
+
+    /** Asks for it, if that is not done yet. A request that was made ahead becomes an ordinary one. */
     void takeUnlessAsked() {
+        if (ahead == Ahead.GRANTED) {
+            asked = false;
+            held = true;
+        }
+        ahead = Ahead.NONE;
         if (!asked && !held) {
             asked = true;
             number++;
@@ -55,12 +77,16 @@ public final class ServiceLock {
         }
     }
 
-    /** It was granted; false if it is not wanted any more: then it was given up before, and is being unlocked. */
+    /** It was granted; false if no start has come for it yet, or if it was given up and is being unlocked. */
     boolean granted(long asking) {
         if (!asked || asking != number) {
             return false;
         }
         assert !held : "the lock of " + service + " was granted twice";
+        if (isAhead()) {
+            ahead = Ahead.GRANTED;
+            return false;
+        }
         asked = false;
         held = true;
         return true;
@@ -69,7 +95,10 @@ public final class ServiceLock {
     /** It was refused; false if it was not wanted any more. */
     boolean refused(long asking) {
         boolean mine = asked && asking == number;
-        asked = asked && !mine;
+        if (mine) {
+            asked = false;
+            ahead = Ahead.NONE;
+        }
         return mine;
     }
 
@@ -93,6 +122,7 @@ public final class ServiceLock {
         if (asked || held) {
             asked = false;
             held = false;
+            ahead = Ahead.NONE;
             context.put(new ServicesEffect.DropLock(service, why));
             context.parts().release(service);
         }
@@ -120,7 +150,7 @@ public final class ServiceLock {
     /** Gives it up if the record gives the service to another node or to none, and nothing of it may run here. */
     void dropIfNotMine() {
         var record = context.record(service);
-        if ((held || asked) && context.agreed() && record.holder() != context.self()) {
+        if ((held || asked) && !isAhead() && context.agreed() && record.holder() != context.self()) {
             dropUnlessInUse("it is " + record.state().text() + (record.owner() == 0 ? ""
                     : " on " + context.nameOf(record.owner())));
         }

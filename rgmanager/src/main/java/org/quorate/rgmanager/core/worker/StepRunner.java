@@ -1,7 +1,9 @@
 package org.quorate.rgmanager.core.worker;
 
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STOPPING;
 
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +70,8 @@ final class StepRunner {
     private int asking;
     /** Whether another member was asked to take over what failed here, since this job began. */
     private boolean relocating;
+    /** The member that is to start the running service after the job's stop; 0 for none. */
+    private int successor;
     /** The member that this job asked to expect the VM; reset by each job. */
     private Optional<Integer> expecting = Optional.empty();
 
@@ -124,6 +128,7 @@ final class StepRunner {
         enables = request == ServiceRequest.ENABLE || asking != 0 && (job.purpose().letsPeerEnable()
                 || context.central() || context.isUnit(service));
         relocating = false;
+        successor = 0;
         expecting = Optional.empty();
         if (job.origin() instanceof Job.Origin.Resume) {
             go(missed.begin());
@@ -156,6 +161,10 @@ final class StepRunner {
             }
             case RequestStep.Because(var why, var then) -> {
                 cause = why;
+                yield Optional.of(then.get());
+            }
+            case RequestStep.HandOver(int next, var then) -> {
+                successor = next;
                 yield Optional.of(then.get());
             }
             case RequestStep.Decide(var kind, var what, var why, var then) -> {
@@ -259,7 +268,8 @@ final class StepRunner {
         boolean failedStart = record().is(STARTING) && changed.get().is(STARTING)
                 && record().owner() == changed.get().owner();
         context.tell(new GroupMessage.Write(changed.get(), version, write.event(), forChange,
-                failedStart ? List.of() : decisions.of(record(), changed.get(), request, cause), intent, failedStart));
+                failedStart ? List.of() : decisions.of(record(), changed.get(), request, cause), intent, failedStart,
+                record().is(STARTED) && changed.get().is(STOPPING) ? successor : 0));
         return Optional.empty();
     }
 

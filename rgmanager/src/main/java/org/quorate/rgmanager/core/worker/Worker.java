@@ -40,6 +40,7 @@ public final class Worker {
     private final EmergencyStop emergency;
     private final StatusChecks checks;
     private final LockWait lockWait;
+    private final Handover handover;
     private final Upkeep upkeep;
     private final MissedUpdate missed;
 
@@ -65,6 +66,7 @@ public final class Worker {
                 success -> endings.stoppedInEmergency(service, success));
         checks = new StatusChecks(service, context, this, queue, runner, tree);
         lockWait = new LockWait(service, context, queue, runner, permission, endings);
+        handover = new Handover(service, context, lock);
         missed = new MissedUpdate(service, context, this, tree);
         upkeep = new Upkeep(service, context, this, permission, tree, sending, checks);
     }
@@ -95,6 +97,17 @@ public final class Worker {
 
     public LockWait lockWait() {
         return lockWait;
+    }
+
+    public Handover handover() {
+        return handover;
+    }
+
+    /** The owner has begun a stop, and is going to ask this member for the start. */
+    public void expectStart() {
+        if (isIdle()) {
+            handover.begin();
+        }
     }
 
     /** Whether anything of it may run here. */
@@ -197,6 +210,7 @@ public final class Worker {
 
     /** Jobs may begin again. */
     public void goOn() {
+        handover.review();
         if (runner.isFree() && !queue.isEmpty()) {
             next();
         } else {
@@ -343,6 +357,7 @@ public final class Worker {
 
     /** A victim is fenced, or something was written: a lock that is waited for may be usable now, or not needed. */
     public void lookAtLock() {
+        handover.review();
         if (runner.waiting() instanceof WaitCondition.Lock(var own)) {
             lockWait.look(own);
         } else if (runner.isFree()) {
@@ -357,6 +372,7 @@ public final class Worker {
 
     /** All members agree in a new epoch. */
     public void agreed() {
+        handover.review();
         switch (runner.waiting()) {
             case WaitCondition.Lock _, WaitCondition.Nothing _ -> lookAtLock();
             case WaitCondition.Synced _, WaitCondition.Alone _, WaitCondition.Written _, WaitCondition.Tree _,

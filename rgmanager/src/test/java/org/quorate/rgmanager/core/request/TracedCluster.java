@@ -133,6 +133,7 @@ final class TracedCluster {
                 case RequestStep.Await await -> step = await.then().get();
                 case RequestStep.Probe probe -> step = probe.then().get();
                 case RequestStep.Identify identify -> step = identify.own().get();
+                case RequestStep.HandOver handOver -> step = handOver.then().get();
                 case RequestStep.Because because -> step = because.then().get();
                 case RequestStep.Decide decide -> step = decide.then().get();
                 case RequestStep.Alert alert -> step = alert.then().get();
