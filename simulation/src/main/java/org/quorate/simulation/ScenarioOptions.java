@@ -149,6 +149,11 @@ final class ScenarioOptions {
         select(given, NamesakesScenario::of);
     }
 
+    @Option(names = "--moves", description = "Planned moves to nodes that lack something, with a fault at any step.")
+    void moves(boolean given) {
+        select(given, MovesScenario::of);
+    }
+
     private void select(boolean given, LongFunction<Simulation> scenario) {
         if (given) {
             selected = scenario;

@@ -76,6 +76,11 @@ class BrokenRulesTest {
     }
 
     @Test
+    void withoutReadinessTestsATargetThatCannotStartCostsAnOutage() {
+        assertThat(firstFailure(MovesScenario::of, site -> site.lacks().blind())).startsWith("a needless outage: ");
+    }
+
+    @Test
     void aStartThatStartsNothingIsSeen() {
         assertThat(firstFailure(NamesakesScenario::of, site -> site.world().watch(event -> {
             if (event instanceof WorldEvent.ResourceStarted(var node, var service, _)) {

@@ -38,6 +38,7 @@ class SeedsTest {
             new Seeds("hands off", 60, HandsOffScenario::of),
             new Seeds("work by hand", 160, ByHandScenario::of),
             new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
+            new Seeds("planned moves", 200, MovesScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")

@@ -228,7 +228,8 @@ public final class Rgmanager {
                 on(new ServicesEvent.EpochInstalled(installed));
             }
             case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(ManagerMembers.GROUP) ->
-                    on(new ServicesEvent.Told(epoch, from.number(), (GroupMessage) node.site().unpack(payload)));
+                    on(new ServicesEvent.Told(epoch, from.number(),
+                            asKnown((GroupMessage) node.site().unpack(payload))));
             case CmanEvent.NodeFenced fenced ->
                     on(ServicesEvent.NodeFenced.of(fenced));
             case CmanEvent.ShutdownAsked(var attempt, _) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, false));
@@ -237,12 +238,19 @@ public final class Rgmanager {
         }
     }
 
+    private GroupMessage asKnown(GroupMessage message) {
+        return message instanceof GroupMessage.Write write && write.successor() != 0 && !node.knowsSuccessors()
+                ? new GroupMessage.Write(write.record(), write.version(), write.event(), write.forChange(),
+                        write.decided(), write.intent()) : message;
+    }
+
     private void on(ServicesEvent event) {
         if (ended || !process.isAlive()) {
             return;
         }
         var effects = core.on(event, node.now());
         assert core.overlooked().isEmpty() : node.machine() + " has overlooked " + core.overlooked();
+        node.site().managerWatchers().forEach(watcher -> watcher.stepped(this, event, effects));
         process.each(effects, effect -> {
             node.say("rgmanager", effect.line());
             carryOut(effect);
@@ -270,7 +278,7 @@ public final class Rgmanager {
             case ServicesEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(ManagerMembers.GROUP, false));
             case ServicesEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(ManagerMembers.GROUP));
             case ServicesEffect.Tell(var epoch, var message) -> cman.tell(new CmanRequest.Send(
-                    ManagerMembers.GROUP, epoch, 0, node.site().pack(message)));
+                    ManagerMembers.GROUP, epoch, 0, node.site().pack(asKnown(message))));
             case ServicesEffect.KillNode(var other, _) -> cman.tell(new CmanRequest.Kill(other));
             case ServicesEffect.TakeLock(var service, var number) -> locks.take(service, number);
             case ServicesEffect.DropLock(var service, _) -> locks.drop(service);
@@ -311,8 +319,10 @@ public final class Rgmanager {
                     answer.accept(reply);
                 }
             }
-            case ServicesEffect.TestReadiness _ ->
-                    process.at(node.now(), () -> on(new ServicesEvent.ReadinessTested(Map.of())));
+            case ServicesEffect.TestReadiness _ -> {
+                var tested = new ServicesEvent.ReadinessTested(node.site().lacks().of(node.machine().id()));
+                process.at(node.now().plus(node.site().lacks().timeOf(node.machine().id())), () -> on(tested));
+            }
             case ServicesEffect.CleanedUp() -> node.machine().runDirectory().put(CLEANED, node.dlmd());
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));

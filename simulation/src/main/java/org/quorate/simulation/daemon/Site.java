@@ -44,6 +44,8 @@ public final class Site {
     private final RunningResources resources;
     private final FenceDevices fences;
     private final ServiceAgents agents;
+    private final NodeLacks lacks = new NodeLacks();
+    private final List<ManagerWatcher> managerWatchers = new ArrayList<>();
     private final Chance chance;
     private final Optional<SimulatedDisk> disk;
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
@@ -184,6 +186,20 @@ public final class Site {
     /** The agents of services. */
     public ServiceAgents agents() {
         return agents;
+    }
+
+    /** What the nodes' readiness tests find. */
+    public NodeLacks lacks() {
+        return lacks;
+    }
+
+    /** Tells a watcher of each step of every rgmanager from now on. */
+    public void watchManagers(ManagerWatcher watcher) {
+        managerWatchers.add(watcher);
+    }
+
+    List<ManagerWatcher> managerWatchers() {
+        return managerWatchers;
     }
 
     /** All nodes, by id. */
