@@ -6,9 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -41,6 +43,8 @@ final class Heartbeats extends FailureDetection {
 
     /** After so many missing beats a member is quiet: worth a question, though no reason to go on without it. */
     private static final double QUIET_BEATS = 3.5;
+    /** A beat that is so much overdue is late. If the member's kernel does not answer either, it is quiet at once. */
+    private static final Duration LATE = Duration.ofMillis(100);
 
     /** With headers and seal no more than 1280 bytes, which is the least that IPv6 asks of a path. */
     static final int BEAT_BYTES = 1024;
@@ -59,6 +63,8 @@ final class Heartbeats extends FailureDetection {
     private volatile List<Address> view = List.of();
     /** Is told of each member that falls silent, long before that counts as failure. */
     private volatile Consumer<Address> whenQuiet = member -> { };
+    /** Is told of each member whose beat is late, before it is quiet. */
+    private volatile Late whenLate = (_, _) -> { };
     private volatile Consumer<NodeSuspected> whenSuspected = _ -> { };
     /** The last sign that was told of each member in the present view. */
     private final Map<Address, NodeSuspected.Sign> signs = new ConcurrentHashMap<>();
@@ -75,6 +81,12 @@ final class Heartbeats extends FailureDetection {
     interface Survived {
         /** The node is this one if it heard none of several members. */
         void silence(Address node, Duration lasted, Duration betweenBeats);
+    }
+
+    /** The receiver of late beats. It must not block. */
+    interface Late {
+        /** {@code markUnreachable} returns false, and does nothing, if the member has been heard since. */
+        void beat(Address member, BooleanSupplier markUnreachable);
     }
 
     Heartbeats(Duration token, int nodes, LinkStatus links) {
@@ -133,6 +145,10 @@ final class Heartbeats extends FailureDetection {
         whenQuiet = then;
     }
 
+    void whenLate(Late then) {
+        whenLate = then;
+    }
+
     void whenSuspected(Consumer<NodeSuspected> then) {
         whenSuspected = then;
     }
@@ -159,10 +175,10 @@ final class Heartbeats extends FailureDetection {
         whenLeft = then;
     }
 
-    /** Whether a member has been told to be quiet and has not been heard since. */
+    /** Whether a member has been told to be quiet, or found unreachable, and has not been heard since. */
     boolean isQuiet(Address member) {
         var silence = silences.get(member);
-        return silence != null && silence.isTold();
+        return silence != null && silence.isQuiet();
     }
 
     /** The members that are quiet, by name, with the lengths of their silences. */
@@ -260,8 +276,19 @@ final class Heartbeats extends FailureDetection {
         silence.timer.look(now, mostBetweenLooks(), view.size() > 2 && now - heardAt > slowestBeatNanos() * 5 / 4);
         if (silence.begins((long) (slowestBeatNanos() * QUIET_BEATS))) {
             whenQuiet.accept(member);
+        } else if (probesLateMembers(view.size(), slowestBeatNanos())) {
+            silence.becomesLate(slowestBeatNanos() + LATE.toNanos()).ifPresent(mark -> whenLate.beat(member, mark));
         }
         return silence.lasts(TimeUnit.MILLISECONDS.toNanos(limitMillis));
+    }
+
+    /**
+     * The turns of a fence race assume that two members notice their split at nearly the same time, and an older
+     * release does not probe. In a large cluster under load, the probes of all members would add to that load.
+     */
+    static boolean probesLateMembers(int members, long beatNanos) {
+        return members > 2 && members <= MANY_NODES
+                && beatNanos + LATE.plus(KernelProbe.LIMIT).toNanos() < beatNanos * QUIET_BEATS;
     }
 
     @Override
@@ -381,6 +408,12 @@ final class Heartbeats extends FailureDetection {
         private long nanos;
         /** Whether this silence has been told. */
         private boolean told;
+        /** Whether a beat is late in this silence. */
+        private boolean late;
+        /** Whether the member's kernel has not answered in this silence; only if {@link #late}. */
+        private boolean unreachable;
+        /** The number of silences that have ended. */
+        private long ended;
         /** Whether this member sends large beats: then small messages do not stand for them. */
         private boolean large;
 
@@ -393,6 +426,9 @@ final class Heartbeats extends FailureDetection {
             seen = now;
             nanos = 0;
             told = false;
+            late = false;
+            unreachable = false;
+            ended++;
         }
 
         synchronized boolean counts(boolean isLarge, boolean beat) {
@@ -415,6 +451,25 @@ final class Heartbeats extends FailureDetection {
 
         synchronized boolean isTold() {
             return told;
+        }
+
+        synchronized boolean isQuiet() {
+            return told || unreachable;
+        }
+
+        /** Once in a silence of this length: an action that marks it as unreachable, and says if it still lasts. */
+        synchronized Optional<BooleanSupplier> becomesLate(long limit) {
+            if (late || nanos < limit) {
+                return Optional.empty();
+            }
+            late = true;
+            long endedBefore = ended;
+            return Optional.of(() -> markUnreachable(endedBefore));
+        }
+
+        private synchronized boolean markUnreachable(long endedBefore) {
+            unreachable |= ended == endedBefore;
+            return ended == endedBefore;
         }
 
         /** Whether it has just become so long: true once in a silence. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -171,7 +172,8 @@ public final class JGroupsGroup implements GroupTransport {
     /**
      * The same.
      *
-     * @param quiet gets the name of each member that falls silent, well before it counts as failed
+     * @param quiet gets the name of each member that falls silent, well before it counts as failed; twice in
+     *              one silence if its kernel does not answer
      * @throws IOException when the network cannot be used
      */
     public void connect(Consumer<MembershipEvent> eventQueue, Consumer<String> quiet) throws IOException {
@@ -179,6 +181,8 @@ public final class JGroupsGroup implements GroupTransport {
             Optional.ofNullable(NameCache.get(member)).ifPresent(quiet);
             witness.ifPresent(one -> one.fellSilent(member));
         });
+        channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenLate((member, markUnreachable) ->
+                Thread.ofVirtual().name("probe-" + member).start(() -> probe(member, markUnreachable, quiet)));
         channel.getProtocolStack().<Heartbeats>findProtocol(Heartbeats.class).whenLeft(this::leaveView);
         channel.setReceiver(new Receiver() {
             @Override
@@ -208,6 +212,18 @@ public final class JGroupsGroup implements GroupTransport {
             throw new IOException("cannot send heartbeats on " + settings.heartbeats().getName() + " to "
                     + settings.group().getHostAddress() + " port " + settings.port() + ": " + failed.getMessage(),
                     failed);
+        }
+    }
+
+    /** The kernel of a slow node still answers, so its fence device is left alone until more beats are missing. */
+    private void probe(Address member, BooleanSupplier markUnreachable, Consumer<String> quiet) {
+        try {
+            if (!channel.getProtocolStack().<SocketRing>findProtocol(SocketRing.class).kernelAnswers(member)
+                    && markUnreachable.getAsBoolean()) {
+                Optional.ofNullable(NameCache.get(member)).ifPresent(quiet);
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.cman.group;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -164,6 +165,13 @@ final class SocketRing extends FD_SOCK2 {
         var at = physical(member);
         return at != null && !member.equals(local_addr) && at.getIpAddress().equals(peer.getIpAddress())
                 && Arrays.stream(computeBindPorts(at.getPort())).anyMatch(each -> each == peer.getPort());
+    }
+
+    /** Whether a member's kernel answers on either link; true if its address is not known. */
+    boolean kernelAnswers(Address member) throws InterruptedException {
+        var at = physical(member);
+        return at == null || KernelProbe.answers(Stream.concat(Stream.of(at.getIpAddress()),
+                secondAddress(member).stream()).map(host -> new InetSocketAddress(host, port + PORTS_ABOVE)).toList());
     }
 
     /** Its fence device says that a member is off: all hear of it, as they would of a dead process. */

@@ -2,7 +2,9 @@ package org.quorate.cman.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,54 @@ class SilenceTest {
         assertThat(begins()).isFalse();
         look(300);
         assertThat(begins()).as("another silence").isTrue();
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # members | beat, ms | probes | because
+        3         | 1000     | true   | three members with the default token timeout
+        16        | 1000     | true   | the largest cluster that beats ten times
+        17        | 2000     | false  | a large cluster
+        2         | 1000     | false  | two members may race
+        3         | 200      | false  | the member would be quiet before the probe ends
+        """)
+    void probesLateMembers(int members, long beatMillis, boolean probes, String because) {
+        assertThat(Heartbeats.probesLateMembers(members, TimeUnit.MILLISECONDS.toNanos(beatMillis))).as(because)
+                .isEqualTo(probes);
+    }
+
+    @Test
+    void aLateMemberIsQuietOnlyWhileUnreachable() {
+        look(100);
+        assertThat(becomesLate()).isEmpty();
+        look(150);
+        var markUnreachable = becomesLate().orElseThrow();
+        assertThat(becomesLate()).as("one probe in a silence").isEmpty();
+        assertThat(silence.isQuiet()).isFalse();
+
+        assertThat(markUnreachable.getAsBoolean()).isTrue();
+        assertThat(silence.isQuiet()).isTrue();
+        assertThat(begins()).as("the usual report still follows").isTrue();
+        silence.broken(began + TimeUnit.MILLISECONDS.toNanos(160));
+        assertThat(silence.isQuiet()).isFalse();
+    }
+
+    @Test
+    void aProbeSaysNothingOfALaterSilence() {
+        look(100);
+        look(150);
+        var markUnreachable = becomesLate().orElseThrow();
+        silence.broken(began + TimeUnit.MILLISECONDS.toNanos(160));
+        look(250);
+        look(300);
+        assertThat(becomesLate()).isPresent();
+
+        assertThat(markUnreachable.getAsBoolean()).isFalse();
+        assertThat(silence.isQuiet()).isFalse();
+    }
+
+    private Optional<BooleanSupplier> becomesLate() {
+        return silence.becomesLate(TimeUnit.MILLISECONDS.toNanos(110));
     }
 
     private boolean begins() {

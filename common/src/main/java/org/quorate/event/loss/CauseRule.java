@@ -249,7 +249,9 @@ final class CauseRule {
         if (!facts.fellSilent()) {
             return false;
         }
-        return endOfRecord().map(end -> end > facts.heardAt() + facts.silence() / 2)
+        // A fence device can end a silence so soon that its first half is still the wait for the next heartbeat.
+        long well = facts.has(Sign.POWER_OFF) ? facts.suspectedAt() : facts.heardAt() + facts.silence() / 2;
+        return endOfRecord().map(end -> end > well)
                 // Without a boot, its ccsd would have noticed a pause or a hanging cmand.
                 .orElseGet(() -> !facts.has(Trace.BOOTED) && facts.own(NodeLost.class).findAny().isPresent());
     }

@@ -31,12 +31,15 @@ final class SilentMembers {
     private final ConfirmedDevices confirmed;
     /** Since when each has been silent, as last told; a member that speaks again stays here until the next epoch. */
     private final SortedMap<NodeId, Moment> since = new TreeMap<>();
-    /** When each one's device was last asked. */
-    private final SortedMap<NodeId, Moment> asked = new TreeMap<>();
+    /** The last question to each one's device. */
+    private final SortedMap<NodeId, Question> asked = new TreeMap<>();
     /** Questions without an answer, by their attempts. */
     private final SortedMap<Long, NodeId> open = new TreeMap<>();
     /** When each was found off; only members, and those that the current epoch has removed. */
     private final SortedMap<NodeId, Moment> off = new TreeMap<>();
+
+    /** A question, and whether it was the second one about the same silence. */
+    private record Question(Moment at, boolean repeated) {}
 
     SilentMembers(LongSupplier attempts, ConfirmedDevices confirmed) {
         this.confirmed = confirmed;
@@ -59,15 +62,25 @@ final class SilentMembers {
         }
         for (var silent : since.keySet()) {
             var member = view.epoch().member(silent);
-            boolean lately = Optional.ofNullable(asked.get(silent))
-                    .filter(before -> now.isBefore(before.plus(BETWEEN_QUESTIONS))).isPresent();
-            if (member.isPresent() && !lately && isWorthAsking(view.policy(), member.get().name())) {
+            var lately = Optional.ofNullable(asked.get(silent))
+                    .filter(before -> now.isBefore(before.at().plus(BETWEEN_QUESTIONS)));
+            boolean due = lately.map(before -> silent.equals(node) && !open.containsValue(node)
+                    && wasEarly(before, view.policy(), now)).orElse(true);
+            if (member.isPresent() && due && isWorthAsking(view.policy(), member.get().name())) {
                 long attempt = attempts.getAsLong();
-                asked.put(silent, now);
+                asked.put(silent, new Question(now, lately.isPresent()));
                 open.put(attempt, silent);
                 todo.add(new AskPower(attempt, silent, member.get().name()));
             }
         }
+    }
+
+    /**
+     * cmand reports a member early if its kernel does not answer, and again after a third of the token timeout. A
+     * device that needs a moment to notice the loss of power has said "on" the first time.
+     */
+    private static boolean wasEarly(Question question, FencePolicy policy, Moment now) {
+        return !question.repeated() && now.isBefore(question.at().plus(policy.token().multipliedBy(3).dividedBy(10)));
     }
 
     /** A machine that may only be suspended gets the whole token timeout: fencing would not keep it from resuming. */

@@ -134,6 +134,12 @@ public final class Group {
         return Optional.ofNullable(members.get(address));
     }
 
+    /** Whether the machine of a member would accept a connection; the kernel of a paused one does not run. */
+    boolean kernelAnswers(GroupMember from, String address) {
+        return member(address).map(to -> to.process().machine()).filter(machine -> !machine.isPaused()
+                && links.meet(from.process().machine().id(), machine.id())).isPresent();
+    }
+
     boolean reaches(GroupMember from, GroupMember to) {
         return from == to || isLinked(from, to) && !heartbeatsOnly.contains(to.process().machine().id());
     }

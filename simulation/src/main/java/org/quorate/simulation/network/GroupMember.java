@@ -33,6 +33,8 @@ public final class GroupMember {
     private static final Duration LONGEST_INTERVAL = Duration.ofMillis(500);
     /** After a third of the token timeout a silent member is worth a question. */
     private static final int QUIET_PART = 3;
+    /** Among three or more, so is one whose kernel has not answered this long after a tenth of the token timeout. */
+    private static final Duration PROBE = Duration.ofMillis(500);
     private static final Duration JOIN_TIMEOUT = Duration.ofMillis(800);
     private static final Duration SOONEST_MERGE = Duration.ofMillis(800);
     private static final Duration LATEST_MERGE = Duration.ofMillis(3000);
@@ -166,10 +168,15 @@ public final class GroupMember {
 
     private void tellIfQuiet(String member) {
         if (!member.equals(address) && !suspects.contains(member) && !quiet.contains(member)
-                && heard.get(member).at().plus(group.token().dividedBy(QUIET_PART)).isBefore(now())) {
+                && (isSilentFor(member, group.token().dividedBy(QUIET_PART)) || failsProbe(member))) {
             quiet.add(member);
             listener.fellSilent(member);
         }
+    }
+
+    private boolean failsProbe(String member) {
+        return view.orElseThrow().members().size() > 2 && isSilentFor(member, group.token().dividedBy(10).plus(PROBE))
+                && !group.kernelAnswers(this, member);
     }
 
     /** A member is known to have no power: if it is still silent, it has failed. */
