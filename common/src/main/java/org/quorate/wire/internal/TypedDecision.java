@@ -25,6 +25,10 @@ public record TypedDecision(long number, long when, int node, String what, Strin
 
     @Override
     public int compareTo(TypedDecision other) {
+        // A sorted set compares its first entry with itself, and removing the marks is slow.
+        if (equals(other)) {
+            return 0;
+        }
         return number == other.number ? plain().compareTo(other.plain()) : Long.compare(number, other.number);
     }
 }
