@@ -3,6 +3,7 @@
 #
 # Environment: LIMIT in seconds for each step (600).
 . "$source/benchmarks/src/main/site/ground.bash"
+. "$source/benchmarks/src/main/site/pacemaker.bash"
 limit=${LIMIT:-600}
 disk=$work/conf/disk
 token=3000 nodes=3
@@ -119,12 +120,12 @@ pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p
 
 # start_pacemaker: the hosts p1 to p3 form a cluster.
 start_pacemaker() {
-    command -v pacemakerd > /dev/null || fail "there is no pacemakerd: apt-get install corosync pacemaker"
+    install_pacemaker "$disk"
     mkdir -p "$disk/etc/corosync" "$disk/var/lib/pacemaker/cib"
     corosync_conf > "$disk/etc/corosync/corosync.conf"
     head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
     power_on p 4
-    inside sh -c 'chown -R hacluster:haclient /run/quorate-site/ground/p*/disk/var/lib/pacemaker'
+    chown_pacemaker
     on_all p "$boot_pacemaker"
     await pacemaker_is_up || fail "the cluster does not form"
 }

@@ -18,12 +18,13 @@ final class FailoverReport {
     private FailoverReport() { }
 
     /** One row: what was measured, by suite. */
-    private record Setting(String fault, int nodes, int token) {
+    private record Setting(String fault, int nodes, String token) {
         static final Comparator<Setting> ORDER = Comparator.comparing(Setting::fault)
-                .thenComparing(Setting::nodes).thenComparing(Setting::token);
+                .thenComparing(Setting::nodes).thenComparing(setting -> setting.token().length())
+                .thenComparing(Setting::token);
     }
 
-    /** Prints the tables: the folder with a file for each round. */
+    /** {@code FailoverReport FOLDER [rows]} prints the tables, or {@link #rows}, of a file for each round. */
     public static void main(String[] words) throws IOException {
         var rounds = new ArrayList<FailoverRound>();
         try (var files = Files.list(Path.of(words[0]))) {
@@ -31,7 +32,16 @@ final class FailoverReport {
                 rounds.add(FailoverRound.parse(Files.readAllLines(file), ZoneId.systemDefault()));
             }
         }
-        of(rounds).forEach(System.out::println);
+        (words.length > 1 ? rows(rounds) : of(rounds)).forEach(System.out::println);
+    }
+
+    /** The outages for scripts: {@code SUITE FAULT NODES TOKEN MEDIAN LEAST GREATEST}, in milliseconds. */
+    static List<String> rows(List<FailoverRound> rounds) {
+        return rounds.stream().filter(r -> !r.spoilt()).collect(Collectors.groupingBy(
+                        r -> r.suite() + " " + r.fault() + " " + r.nodes() + " " + r.token(), TreeMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), FailoverReport::outage)))
+                .entrySet().stream().map(row -> String.format(Locale.ROOT, "%s %.0f %d %d", row.getKey(),
+                        row.getValue().median(), row.getValue().least(), row.getValue().greatest())).toList();
     }
 
     static List<String> of(List<FailoverRound> rounds) {
@@ -44,11 +54,11 @@ final class FailoverReport {
                 Collectors.groupingBy(r -> new Setting(r.fault(), r.nodes(), r.token()),
                         () -> new TreeMap<>(Setting.ORDER), Collectors.toList()));
         lines.add("From the last answer to the next, ms: median (least to greatest) [rounds]");
-        lines.add(String.format(Locale.ROOT, "  %-8s %5s %6s  %-28s %-28s %s", "fault", "nodes", "token", "quorate",
+        lines.add(String.format(Locale.ROOT, "  %-8s %5s %7s  %-28s %-28s %s", "fault", "nodes", "token", "quorate",
                 "pacemaker", "ratio"));
         settings.forEach((setting, all) -> lines.add(compared(setting, of(all, "quorate"), of(all, "pacemaker"))));
         lines.add("Where the time goes when a node dies, ms, medians");
-        lines.add(String.format(Locale.ROOT, "  %-8s %5s %6s  %-10s %8s %11s %9s %6s %10s %8s", "fault", "nodes",
+        lines.add(String.format(Locale.ROOT, "  %-8s %5s %7s  %-10s %8s %11s %9s %6s %10s %8s", "fault", "nodes",
                 "token", "suite", "noticed", "membership", "to agent", "agent", "take-over", "agents"));
         settings.forEach((setting, all) -> {
             for (var suite : List.of("quorate", "pacemaker")) {
@@ -67,7 +77,7 @@ final class FailoverReport {
     private static String compared(Setting setting, List<FailoverRound> quorate, List<FailoverRound> pacemaker) {
         String ratio = quorate.isEmpty() || pacemaker.isEmpty() ? "-"
                 : String.format(Locale.ROOT, "%.2f", outage(quorate).median() / outage(pacemaker).median());
-        return String.format(Locale.ROOT, "  %-8s %5d %6d  %-28s %-28s %s", setting.fault(), setting.nodes(),
+        return String.format(Locale.ROOT, "  %-8s %5d %7s  %-28s %-28s %s", setting.fault(), setting.nodes(),
                 setting.token(), cell(quorate), cell(pacemaker), ratio);
     }
 
@@ -81,7 +91,7 @@ final class FailoverReport {
 
     /** The time that each step took after the one before it. */
     private static String phases(Setting setting, String suite, List<FailoverRound> rounds) {
-        var line = new StringBuilder(String.format(Locale.ROOT, "  %-8s %5d %6d  %-10s", setting.fault(),
+        var line = new StringBuilder(String.format(Locale.ROOT, "  %-8s %5d %7s  %-10s", setting.fault(),
                 setting.nodes(), setting.token(), suite));
         int[] widths = {8, 11, 9, 6, 10, 8};
         for (var step : Step.values()) {

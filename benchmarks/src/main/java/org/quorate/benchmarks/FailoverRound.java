@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
  * @param fault  {@code crash}, {@code panic}, {@code untimed}, {@code move}, {@code agents}, {@code process} or
  *               {@code default}
  * @param nodes  of the cluster
- * @param token  timeout in milliseconds
+ * @param token  timeout in milliseconds, or {@code default}
  * @param steps  milliseconds from the last answer until each step that is told
  * @param spoilt whether a node was to be fenced that had power
  */
-record FailoverRound(String suite, String fault, int nodes, int token, Map<Step, Long> steps, boolean spoilt) {
+record FailoverRound(String suite, String fault, int nodes, String token, Map<Step, Long> steps, boolean spoilt) {
     /** What happens on the way, in this order. */
     enum Step {
         /** Corosync alone has a line for it. */
@@ -79,7 +79,7 @@ record FailoverRound(String suite, String fault, int nodes, int token, Map<Step,
             }
         }
         steps.put(Step.ANSWERED, TimeUnit.MICROSECONDS.toMillis(to - from));
-        return new FailoverRound(head[1], head[2], Integer.parseInt(head[3]), Integer.parseInt(head[4]), steps, spoilt);
+        return new FailoverRound(head[1], head[2], Integer.parseInt(head[3]), head[4], steps, spoilt);
     }
 
     private static Optional<Long> micros(String line, long near, ZoneId zone) {

@@ -45,8 +45,15 @@ class FailoverReportTest {
                 "crash", "2", "1000", "1400 (1000 to 3000) [3]", "4000 (4000 to 4000) [1]", "0.35"));
     }
 
+    @Test
+    void hasARowForEachSuiteAndSetting() {
+        assertThat(FailoverReport.rows(List.of(answered("quorate", 1000), answered("quorate", 3000),
+                answered("quorate", 1400), answered("pacemaker", 4000))))
+                .containsExactly("pacemaker crash 2 1000 4000 4000 4000", "quorate crash 2 1000 1400 1000 3000");
+    }
+
     private static FailoverRound answered(String suite, long millis) {
-        return new FailoverRound(suite, "crash", 2, 1000, new EnumMap<>(Map.of(Step.ANSWERED, millis)), false);
+        return new FailoverRound(suite, "crash", 2, "1000", new EnumMap<>(Map.of(Step.ANSWERED, millis)), false);
     }
 
     private static FailoverRound round(String suite) throws IOException {

@@ -13,7 +13,8 @@ import org.quorate.demo.site.Output;
 import org.quorate.demo.site.SiteChassis;
 
 /**
- * The program that runs the devices of a site: {@code DeviceServer TYPE BLADES FOLDER}.
+ * The program that runs the devices of a site: {@code DeviceServer TYPE BLADES FOLDER [NAME...]}. The
+ * blades are called am1, am2 and so on, unless each has a name here.
  *
  * <p>It reads lines of a bay and the new {@link Behaviour} of that bay's device. It prints {@code ready} after its
  * start and after each such line, and appends each {@link PowerEvent} to the file {@code events} of the folder.
@@ -31,7 +32,8 @@ public final class DeviceServer {
         var log = new PrintStream(Files.newOutputStream(folder.resolve(EVENTS)), true, StandardCharsets.US_ASCII);
         var bladesByAddress = new TreeMap<String, SortedMap<Integer, String>>();
         for (int bay = 1; bay <= Integer.parseInt(words[1]); bay++) {
-            bladesByAddress.computeIfAbsent(type.address(bay), _ -> new TreeMap<>()).put(bay, "am" + bay);
+            bladesByAddress.computeIfAbsent(type.address(bay), _ -> new TreeMap<>())
+                    .put(bay, words.length > 3 ? words[2 + bay] : "am" + bay);
         }
         var devices = new TreeMap<String, Device>();
         for (var blades : bladesByAddress.entrySet()) {
