@@ -110,7 +110,7 @@ final class ServiceWorld {
         for (int second = 0; second < 100 && !world.answers.containsKey(client); second++) {
             pass(1);
         }
-        assertThat(world.answers).as("answered").containsKey(client);
+        assertThat(world.answers).as(() -> "answered: " + story()).containsKey(client);
         return world.answers.get(client);
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -119,7 +120,16 @@ final class SimulatedMembership {
             long number = ++epochs;
             members().forEach(member -> installSoon(member, number, quorate(), List.of(fenced)));
         } else {
-            members().forEach(member -> time.at(time.soon(10), () -> member.tell(fenced)));
+            members().forEach(member -> time.at(time.soon(10), () -> tellInOrder(member, fenced)));
+        }
+    }
+
+    /** As in cmand, the news does not overtake an epoch that still lists the victim. */
+    private void tellInOrder(Node member, ServicesEvent.NodeFenced fenced) {
+        if (member.up && member.epoch.number() < fenced.through()) {
+            member.at(Duration.ofMillis(1), () -> tellInOrder(member, fenced));
+        } else {
+            member.tell(fenced);
         }
     }
 }
