@@ -1,6 +1,7 @@
 package org.quorate.fenced.core;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,24 +23,26 @@ import org.quorate.time.Moment;
  * fence method meanwhile. The answer "off" ends the wait for the token, and nothing else: fencing follows as usual.
  */
 final class SilentMembers {
-    /** A node that is merely slow falls silent again and again, and its device has other things to do. */
-    private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(10);
+    /** cmand does not tell when a silence ends, so a silence and a question are remembered for this long. */
+    private static final Duration LATELY = Duration.ofSeconds(10);
+    /**
+     * The most questions to one device in that time, since a slow node falls silent again and again. One is too few:
+     * it may have come before the device noticed the loss of power, or have been about a short fault of the network.
+     */
+    private static final int MOST_QUESTIONS = 2;
     /** A member that is removed so soon after "off" was removed because of it. */
     private static final Duration FRESH = Duration.ofSeconds(3);
 
     private final LongSupplier attempts;
     private final ConfirmedDevices confirmed;
-    /** Since when each has been silent, as last told; a member that speaks again stays here until the next epoch. */
+    /** Since when each has been silent, as last told; a member that speaks again stays here for a while. */
     private final SortedMap<NodeId, Moment> since = new TreeMap<>();
-    /** The last question to each one's device. */
-    private final SortedMap<NodeId, Question> asked = new TreeMap<>();
+    /** When each one's device was asked lately. */
+    private final SortedMap<NodeId, List<Moment>> asked = new TreeMap<>();
     /** Questions without an answer, by their attempts. */
     private final SortedMap<Long, NodeId> open = new TreeMap<>();
     /** When each was found off; only members, and those that the current epoch has removed. */
     private final SortedMap<NodeId, Moment> off = new TreeMap<>();
-
-    /** A question, and whether it was the second one about the same silence. */
-    private record Question(Moment at, boolean repeated) {}
 
     SilentMembers(LongSupplier attempts, ConfirmedDevices confirmed) {
         this.confirmed = confirmed;
@@ -54,33 +57,26 @@ final class SilentMembers {
                 || !epoch.has(node) && epoch.left().stream().noneMatch(gone -> gone.id().equals(node)));
     }
 
-    /** One fell silent; all are asked about whose turn it is with that. */
+    /** A member has fallen silent. If that makes this node the next to fence, it asks about the earlier ones too. */
     void fell(DomainView view, NodeId node, Moment now, List<FenceEffect> todo) {
+        since.values().removeIf(begin -> !now.isBefore(begin.plus(LATELY)));
+        asked.values().forEach(moments -> moments.removeIf(at -> !now.isBefore(at.plus(LATELY))));
         since.put(node, now);
-        if (!view.inDomain() || !view.epoch().mayFence() || !isNext(view, now)) {
+        if (!view.inDomain() || !view.epoch().mayFence() || !isNext(view)) {
             return;
         }
         for (var silent : since.keySet()) {
             var member = view.epoch().member(silent);
-            var lately = Optional.ofNullable(asked.get(silent))
-                    .filter(before -> now.isBefore(before.at().plus(BETWEEN_QUESTIONS)));
-            boolean due = lately.map(before -> silent.equals(node) && !open.containsValue(node)
-                    && wasEarly(before, view.policy(), now)).orElse(true);
+            var earlier = asked.computeIfAbsent(silent, _ -> new ArrayList<>());
+            boolean due = earlier.isEmpty()
+                    || silent.equals(node) && !open.containsValue(node) && earlier.size() < MOST_QUESTIONS;
             if (member.isPresent() && due && isWorthAsking(view.policy(), member.get().name())) {
                 long attempt = attempts.getAsLong();
-                asked.put(silent, new Question(now, lately.isPresent()));
+                earlier.add(now);
                 open.put(attempt, silent);
                 todo.add(new AskPower(attempt, silent, member.get().name()));
             }
         }
-    }
-
-    /**
-     * cmand reports a member early if its kernel does not answer, and again after a third of the token timeout. A
-     * device that needs a moment to notice the loss of power has said "on" the first time.
-     */
-    private static boolean wasEarly(Question question, FencePolicy policy, Moment now) {
-        return !question.repeated() && now.isBefore(question.at().plus(policy.token().multipliedBy(3).dividedBy(10)));
     }
 
     /** A machine that may only be suspended gets the whole token timeout: fencing would not keep it from resuming. */
@@ -89,16 +85,11 @@ final class SilentMembers {
     }
 
     /** Whether this node works the victims off if all that are silent have failed. */
-    private boolean isNext(DomainView view, Moment now) {
+    private boolean isNext(DomainView view) {
         return view.epoch().groupMembers(DomainView.GROUP).stream()
                 .filter(id -> !view.silent().contains(id))
-                .filter(id -> !isSilent(id, now))
+                .filter(id -> !since.containsKey(id))
                 .min(NodeId::compareTo).filter(view.self()::equals).isPresent();
-    }
-
-    private boolean isSilent(NodeId node, Moment now) {
-        return Optional.ofNullable(since.get(node))
-                .filter(begin -> now.isBefore(begin.plus(BETWEEN_QUESTIONS))).isPresent();
     }
 
     /** A fence device has answered; false when that was no question of ours. */
