@@ -73,7 +73,7 @@ class AbsentAgentTest {
         long asked = world.ask(world.node(1), new RgRequest.Act(ServiceRequest.RELOCATE, STORE, 2, false));
         pass();
         assertThat(((RgReply.Ended) world.answers.get(asked)).why())
-                .isEqualTo("n2, n1: not ready, since drbd:r0 needs the resource agent drbd, which is not installed");
+                .startsWith("n2, n1: not ready, since drbd:r0 needs the resource agent drbd, which is not installed");
         assertThat(record().owner()).isEqualTo(3);
     }
 

@@ -177,7 +177,7 @@ class ReadinessTest {
     void startOnANamedNodeOverrulesAWrongTest() {
         boot(A);
         lack("a", 2, 3);
-        cluster.act(RELOCATE, "a", 2);
+        assertThat(cluster.act(RELOCATE, "a", 2).why()).contains("if that test is wrong, run ");
 
         cluster.act(DISABLE, "a", 0);
         cluster.act(ENABLE, "a", 2);

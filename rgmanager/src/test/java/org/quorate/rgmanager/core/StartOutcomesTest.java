@@ -112,8 +112,7 @@ class StartOutcomesTest extends OrderCases {
         var answer = (RgReply.Ended) cluster.answerTo(move);
 
         assertThat(answer.owner()).as(cluster::story).isNotEqualTo(target);
-        // Under central processing, the event master answers with its own words.
-        assertThat(central() || answer.why().contains("did not start on n" + target)).as(answer::why).isTrue();
+        assertThat(answer.why()).contains("did not start on n" + target);
     }
 
     private List<RgReply.Ended> cross(ServiceRequest second, int afterMillis) {

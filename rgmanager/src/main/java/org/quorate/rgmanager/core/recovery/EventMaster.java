@@ -311,13 +311,17 @@ public final class EventMaster {
     private Answer answer(CentralEvent.User user, EventRun run) {
         var result = ScriptCodes.result(run.result());
         int owner = run.result() > 0 ? run.result() : context.record(user.service()).owner();
-        return new Answer(result, owner, ScriptCodes.isDone(result) ? passedOver(user) : why(user, result, run));
+        return new Answer(result, owner, ScriptCodes.isDone(result) ? passedOver(user, owner, run)
+                : why(user, result, run));
     }
 
-    /** Why a service runs elsewhere than on the named member, if a lack is the reason. */
-    private String passedOver(CentralEvent.User user) {
+    /** Why a service runs elsewhere than on the named member: that member's lack, or else its refusal. */
+    private String passedOver(CentralEvent.User user, int owner, EventRun run) {
+        if (user.target() == 0 || user.target() == owner) {
+            return "";
+        }
         return new MoveRefusal(user.service(), context).lack(user.target())
-                .map(why -> context.nameOf(user.target()) + ": " + why).orElse("");
+                .map(why -> context.nameOf(user.target()) + ": " + why).orElse(run.refusals());
     }
 
     /** What members or scripts said against it goes before what can be seen. */

@@ -11,6 +11,7 @@ import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.wording.Phrase;
 
 /** Refuses a move that the {@link StartRule} dooms, before anything is stopped. The result codes are those of RHCS. */
 public record MoveRefusal(ServiceName service, ClusterState cluster) {
@@ -36,7 +37,14 @@ public record MoveRefusal(ServiceName service, ClusterState cluster) {
         return nodes.stream().anyMatch(node -> rule.againstNode(node).isEmpty()
                 && (tried || rule.rules().lack(service, node).isEmpty())) ? Optional.empty()
                 : Optional.of(new Answer(ServiceResult.ORIGINAL_OWNER, record.owner(),
-                        new ServiceContext(service, cluster).refusedBy(nodes, List.of())));
+                        new ServiceContext(service, cluster).refusedBy(nodes, List.of()) + overruling(nodes)));
+    }
+
+    /** A start tries a named node whatever its test says. */
+    private String overruling(List<Integer> nodes) {
+        return nodes.stream().allMatch(node -> lack(node).isEmpty()) ? "" : "; if that test is wrong, run "
+                + Phrase.STOP.mark(service) + ", and then " + Phrase.START.mark(service) + ", naming the node "
+                + Phrase.NODE_OPTION.mark();
     }
 
     /**
