@@ -373,6 +373,9 @@ class QuorateCommandTest extends OneCluster {
     @Test
     @Tag("nightly")
     void aPatchWaitsForTheCommandOfAnOlderRelease() {
+        // A patch needs a cluster that is well, and other cases make the service fail.
+        exits(0, "quorate service clear shop");
+
         assertThat(exits(0, """
                 setsid flock -o /run/cluster sh -c '
                     until grep -qs "^Step 2" /tmp/patch; do sleep 0.1; done
