@@ -62,7 +62,7 @@ enum StatusAction {
     }
 
     static StatusAction of(String script) {
-        if (!SHELL.matcher(script).lookingAt()) {
+        if (hasUsualBranch(script) || !SHELL.matcher(script).lookingAt()) {
             return POSSIBLE;
         }
         String code = QUOTED_OR_COMMENT.matcher(script).replaceAll(found -> Matcher.quoteReplacement(plain(found)));
@@ -79,6 +79,12 @@ enum StatusAction {
             return POSSIBLE;
         }
         return ofEnding(branches.getOrDefault("*", "") + "\n" + code.substring(end.end()));
+    }
+
+    /** Spares nearly all scripts the analysis, which every node would repeat for each of them at every update. */
+    private static boolean hasUsualBranch(String script) {
+        int at = script.indexOf("status)");
+        return at >= 0 && script.substring(script.lastIndexOf('\n', at) + 1, at).isBlank();
     }
 
     /** Whether the code that follows stands outside of every function, condition and loop. */
