@@ -67,17 +67,19 @@ sizes() {
 part_size() { sizes "$tree" | tee "$out/$part/said"; }
 
 part_release() {
-    local former copy=$out/$part/tree
+    local former copy=$out/tree-${RELEASE:-72189349}
     former=$(sh "$source/system-tests/src/test/site/former.sh" "$source" "${RELEASE:-72189349}")
     # That tree has no start-up caches, which save both time and memory.
-    cp -a "$former" "$copy"
-    sh "${former%/target/root}/src/main/assemble/train.sh" "${former%/dist/target/root}" "$copy"
-    sh "$copy/usr/lib/quorate/training/contents.sh" "$copy/usr/lib/quorate"
+    if [ ! -d "$copy/usr/lib/quorate/aot" ]; then
+        rm -rf "$copy"
+        cp -a "$former" "$copy"
+        sh "${former%/target/root}/src/main/assemble/train.sh" "${former%/dist/target/root}" "$copy"
+        sh "$copy/usr/lib/quorate/training/contents.sh" "$copy/usr/lib/quorate"
+    fi
     [ -d "$copy/usr/lib/quorate/aot" ] || fail "the last release got no start-up caches"
     export CLIENTS=session
     { sizes "$copy"; script locks "$copy" first; } | tee "$out/$part/said"
     script locks "$tree" first | tee "$out/$part/locks"
-    rm -rf "$copy"
 }
 
 [ $# != 0 ] || set -- failover device pair watchdog postgres size release
