@@ -5,7 +5,9 @@
 #include <linux/rtnetlink.h>
 #include <linux/watchdog.h>
 #include <poll.h>
+#include <pthread.h>
 #include <sched.h>
+#include <semaphore.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stddef.h>
@@ -79,6 +81,9 @@ HOLDS(PosixSpawn_STRUCT_BYTES >= sizeof(posix_spawn_file_actions_t));
 SAME(Priority, SCHED_RR);
 SAME(Priority, PRIO_PROCESS);
 HOLDS(sizeof(struct sched_param) == sizeof(int));
+
+HOLDS(SpareThreads_STRUCT_BYTES >= sizeof(sem_t) && SpareThreads_STRUCT_BYTES >= sizeof(pthread_attr_t));
+HOLDS(sizeof(pthread_t) == sizeof(long));
 
 SAME(SystemCalls, O_CLOEXEC);
 SAME(SystemCalls, EINTR);

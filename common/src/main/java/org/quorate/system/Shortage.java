@@ -3,7 +3,6 @@ package org.quorate.system;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,12 +17,15 @@ public final class Shortage extends IOException {
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** Enough for a shell with a pipeline, and for the threads that serve it. */
     private static final int SPARE_PROCESSES = 6;
-    private static final long STACK_BYTES = 128 * 1024;
 
     /** Something that starts a program, and has left none running if it throws. */
     @FunctionalInterface
     public interface Attempt<T> {
         T run() throws IOException, InterruptedException;
+    }
+
+    private Shortage() {
+        this(null);
     }
 
     /** Java reports a thread that the kernel refuses as a lack of memory. */
@@ -67,15 +69,15 @@ public final class Shortage extends IOException {
 
     /** Throws unless a few processes could be started now. Threads count against the same limits, and cost less. */
     public static void requireSpareProcesses() throws Shortage {
-        var enough = new CompletableFuture<Void>();
-        try {
-            for (int started = 0; started < SPARE_PROCESSES; started++) {
-                Thread.ofPlatform().daemon().name("spare").stackSize(STACK_BYTES).start(enough::join);
-            }
-        } catch (OutOfMemoryError refused) {
-            throw new Shortage(refused);
-        } finally {
-            enough.complete(null);
+        if (!SpareThreads.inJava(SPARE_PROCESSES)) {
+            throw new Shortage();
+        }
+    }
+
+    /** The same at a third of the cost, for a daemon that calls the C library anyway. Linking that takes time. */
+    public static void requireSpareProcessesCheaply() throws Shortage {
+        if (!(SpareThreads.isInC() ? SpareThreads.inC(SPARE_PROCESSES) : SpareThreads.inJava(SPARE_PROCESSES))) {
+            throw new Shortage();
         }
     }
 }

@@ -90,6 +90,10 @@ add_compiler_options() {
     options="$options -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=24m -Djdk.reflect.useNativeAccessorOnly=true"
     # Most of their code runs only at the start, and is not worth the time and memory to compile it.
     [ "$name" = luci ] || options="$options -XX:CompileThresholdScaling=5"
+    # These would then interpret what they do once for each service, even with a thousand of them.
+    case $name in
+        ccsd | rgmanager) options="$options -XX:CompileCommand=CompileThresholdScaling,org.quorate.*::*,0.2" ;;
+    esac
 }
 
 # compile_late PACKAGE...: their methods need ten times the calls to be compiled, because compiled code stays in memory.

@@ -139,8 +139,8 @@ public final class AgentRuns implements AutoCloseable {
             LOG.info("{} is cancelled: killed", what);
             cause = Cause.CANCELLED;
         }
-        // Checks that pass are nearly all calls, and only a probe's success is ever explained.
-        String why = code == 0 && !run.isProbe() ? "" : said.cause(cause != Cause.EXITED);
+        // Nearly all calls are checks that pass or probes that find nothing, and need no explanation.
+        String why = code == (run.isProbe() ? AgentExit.NOT_RUNNING : 0) ? "" : said.cause(cause != Cause.EXITED);
         return new AgentEnded(service, run.node(), code, why, cause, identity.get());
     }
 
@@ -159,7 +159,7 @@ public final class AgentRuns implements AutoCloseable {
         var exit = runDespiteSurvivors(run, said);
         boolean repeatable = run.operation().equals("stop") || ActionRule.hasDepths(run.operation());
         if (repeatable && exit.orElse(0) != 0 && exit.getAsInt() != AgentExit.PROMOTED) {
-            Shortage.requireSpareProcesses();
+            Shortage.requireSpareProcessesCheaply();
         }
         return exit;
     }
