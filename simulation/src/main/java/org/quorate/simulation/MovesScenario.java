@@ -43,6 +43,7 @@ final class MovesScenario {
     private static final Moment END = Moment.START.plus(Duration.ofMinutes(Scenario.MINUTES));
     /** A move of the longest service has fewer steps. */
     private static final int STEPS = 24;
+    private static final int LOST_PERMILLE = 2;
     /** An update has reached all managers by then. */
     private static final Duration UPDATE = Duration.ofMillis(2500);
     /** A node has repeated its test by then, and a failback that waited for it has begun. */
@@ -122,10 +123,14 @@ final class MovesScenario {
         if (hangs) {
             site.lacks().delay(chance.oneOf(others), HUNG_TEST);
         }
-        outages.begin(site.world(), service.text(), wrong ? List.of() : unready, nowhere && kind != Kind.DRAIN);
-        if (chance.permille(500)) {
+        boolean faulty = chance.permille(500);
+        // A lost packet is a fault too: each delays the move by a retransmission.
+        site.links().worsen(Duration.ZERO, faulty ? LOST_PERMILLE : 0);
+        if (faulty) {
             var victim = chance.oneOf(List.of(owner, target, target, chance.oneOf(others)));
             steps = Optional.of(new MoveSteps(service, chance.between(1, STEPS), () -> disturb(service, victim)));
+        } else {
+            outages.begin(site.world(), service.text(), wrong ? List.of() : unready, nowhere && kind != Kind.DRAIN);
         }
         if (kind == Kind.DRAIN) {
             admin.after(LONGEST_DRAIN, () -> requireDrained(owner, number));
@@ -180,8 +185,10 @@ final class MovesScenario {
         admin.after(Duration.ZERO, () -> {
             repair();
             if (chance.permille(100)) {
+                // An enable that meets the end of the cancelled move is refused, so the administrator repeats it.
+                Runnable again = () -> admin.ask(ServiceRequest.ENABLE, service, 0, () -> { });
                 admin.ask(ServiceRequest.DISABLE, service, 0,
-                        () -> admin.ask(ServiceRequest.ENABLE, service, 0, () -> { }));
+                        () -> admin.ask(ServiceRequest.ENABLE, service, 0, () -> admin.after(UPDATE, again)));
             } else {
                 chance.oneOf(List.of(MoveFault.values())).hit(new FaultContext(site, chance, END), site.node(victim));
                 // The answer to the order may be lost with its manager.
