@@ -14,8 +14,8 @@ import org.quorate.time.Moment;
  * service is not stopped unless another node can take it. Nor does anything wait between the stop and the start.
  */
 public final class NoNeedlessOutage implements Invariant {
-    /** The exchanges, and four calls of agents that take 100 ms at most. Any timeout of a move is longer. */
-    private static final Duration LONGEST_GAP = Duration.ofMillis(500);
+    /** More than the exchanges and three calls of agents take. A probe or a timeout would add to that. */
+    private static final Duration LONGEST_GAP = Duration.ofMillis(400);
 
     private Optional<Move> move = Optional.empty();
     /** When the last resource of the moving service stopped; empty once one has started. */

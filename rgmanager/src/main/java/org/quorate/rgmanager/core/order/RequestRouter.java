@@ -95,10 +95,8 @@ public final class RequestRouter {
     public void clientAsks(long client, RgRequest request) {
         if (request instanceof RgRequest.Act act && charge.probes().isComing(act.service())) {
             charge.probes().afterUpdate(() -> clientAsks(client, request));
-        } else if (context.agreed()) {
-            charge.afterProbes(request, () -> afterTests(client, request), reply -> answer(client, reply));
         } else {
-            route(client, request);
+            afterTests(client, request);
         }
     }
 
@@ -107,7 +105,16 @@ public final class RequestRouter {
         if (request instanceof RgRequest.Act act && charge.isMove(act) && context.agreed()
                 && context.record(act.service()).is(STARTED) && !isThereAlready(act)) {
             readiness.after(act.service(), act.target(), charge.unlessStopped(act.service(),
-                    () -> route(client, request), reply -> answer(client, reply)));
+                    () -> afterProbes(client, request), reply -> answer(client, reply)));
+        } else {
+            afterProbes(client, request);
+        }
+    }
+
+    /** The probes come last. After a slow test they would be too old, and be repeated while the service is down. */
+    private void afterProbes(long client, RgRequest request) {
+        if (context.agreed()) {
+            charge.afterProbes(request, () -> route(client, request), reply -> answer(client, reply));
         } else {
             route(client, request);
         }
