@@ -21,6 +21,8 @@ class FailbackDelayTest {
     @ParameterizedTest(name = "{0} failures, {1} s apart")
     @CsvSource({"4, 20, false", "12, 20, true", "12, 100, false"})
     void waitsOnlyForANodeThatKeepsFailingSoonAfterItJoins(int failures, int seconds, boolean delayed) {
+        // Only fencings count, and by default the world tells of every second one.
+        world.fencingIsAlwaysTold = true;
         for (int i = 0; i < failures; i++) {
             pass(seconds);
             world.crash(world.node(1));
