@@ -124,13 +124,11 @@ final class MovesScenario {
             site.lacks().delay(chance.oneOf(others), HUNG_TEST);
         }
         boolean faulty = chance.permille(500);
-        // A lost packet is a fault too: each delays the move by a retransmission.
         site.links().worsen(Duration.ZERO, faulty ? LOST_PERMILLE : 0);
+        outages.begin(site.world(), service.text(), wrong ? List.of() : unready, nowhere && kind != Kind.DRAIN, faulty);
         if (faulty) {
             var victim = chance.oneOf(List.of(owner, target, target, chance.oneOf(others)));
             steps = Optional.of(new MoveSteps(service, chance.between(1, STEPS), () -> disturb(service, victim)));
-        } else {
-            outages.begin(site.world(), service.text(), wrong ? List.of() : unready, nowhere && kind != Kind.DRAIN);
         }
         if (kind == Kind.DRAIN) {
             admin.after(LONGEST_DRAIN, () -> requireDrained(owner, number));

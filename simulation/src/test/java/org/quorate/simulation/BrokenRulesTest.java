@@ -81,6 +81,13 @@ class BrokenRulesTest {
     }
 
     @Test
+    void aNeedlessOutageIsSeenBeforeTheFaultOfAMoveToo() {
+        assertThat(LongStream.range(0, 20)
+                .mapToObj(seed -> failure(MovesScenario.of(seed).with(site -> site.lacks().blind())))
+                .flatMap(Optional::stream).anyMatch(what -> what.contains("before the move's fault"))).isTrue();
+    }
+
+    @Test
     void aStartThatStartsNothingIsSeen() {
         assertThat(firstFailure(NamesakesScenario::of, site -> site.world().watch(event -> {
             if (event instanceof WorldEvent.ResourceStarted(var node, var service, _)) {
