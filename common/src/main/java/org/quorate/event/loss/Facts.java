@@ -89,8 +89,18 @@ final class Facts {
         return sign.sign() == Sign.SILENT || sign.sign() == Sign.POWER_OFF;
     }
 
+    /** The events, less what the others have seen and done in earlier trouble that the node has outlived. */
     List<HistoryEvent> events() {
-        return events;
+        return events.stream().filter(one -> !isOutlived(one)).toList();
+    }
+
+    private boolean isOutlived(HistoryEvent one) {
+        return switch (one.event()) {
+            case NodeSuspected sign -> sign.node().equals(node) && one.atMillis() < suspectedAt();
+            case HostProbed _, PowerAsked _ -> one.atMillis() < Math.min(heardAt, suspectedAt() - LEAST_SLACK);
+            case FenceTried tried -> !tried.ordered() && one.atMillis() < heardAt - LEAST_SLACK;
+            default -> false;
+        };
     }
 
     boolean isBack() {

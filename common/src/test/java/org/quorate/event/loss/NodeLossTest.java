@@ -67,6 +67,16 @@ class NodeLossTest {
     }
 
     @Test
+    void troubleThatHasPassedIsNoEvidence() {
+        var loss = NodeLoss.latest(history("-50 sign complaint, -49 fence board on failed, -20 probe none,"
+                + " -20 asked board on, -19 sign silent 10, 3.5 probe none, 3.7 asked board on, timeout, fenced"),
+                "victim").orElseThrow();
+
+        assertThat(loss.evidence()).extracting(one -> one.atMillis() - BEGINNING)
+                .containsExactly(3500L, 3700L, 10_000L, 10_100L, 10_200L);
+    }
+
+    @Test
     void theSurvivorOfASplitHasNoLoss() {
         var history = history("timeout, 10 own-sign silent 10, 10.1 own-lost, fenced, 11 settled");
 
