@@ -108,7 +108,7 @@ class DecisionsTest {
         world.crash(world.node(1));
         pass(3);
         assertThat(lines(2, APP)).anyMatch(l -> l.equals("postpone the start on n2: n1, where service:app ran, failed"
-                + " and is not fenced yet; see fence_tool ls, or make sure that n1 is off and run"
+                + " and is not fenced yet; it has no fence device, so make sure that it is off and run"
                 + " fence_ack_manual n1"));
     }
 

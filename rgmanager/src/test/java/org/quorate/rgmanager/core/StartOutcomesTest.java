@@ -90,7 +90,8 @@ class StartOutcomesTest extends OrderCases {
             world.crash(world.node(target));
 
             var answer = (RgReply.Ended) cluster.answerTo(move);
-            assertThat(answer.why()).as(cluster::story).doesNotContain("try again when");
+            assertThat(answer.why()).as(cluster::story).doesNotContain("try again when")
+                    .doesNotContainPattern("(n\\d): \\1\\b");
             if (answer.result() == ServiceResult.SUCCESS) {
                 assertThat(answer.owner()).isEqualTo(cluster.nodeOf("web")).isNotEqualTo(target);
             }

@@ -36,7 +36,8 @@ public final class ClusterWaits {
         boolean waiting = TakeoverWait.isOn(epoch);
         for (String name : TakeoverWait.unfenced(epoch)) {
             waits.add("fencing of " + name + (waiting ? ", unless it joins" : "")
-                    + "; see fence_tool ls, or if you are sure that it is off, run fence_ack_manual " + name
+                    + "; see fence_tool ls; only if it cannot be fenced, make sure that it is off and run"
+                    + " fence_ack_manual " + name
                     + (waiting ? "; or " + TakeoverWait.override(epoch) : ""));
         }
         return waits;

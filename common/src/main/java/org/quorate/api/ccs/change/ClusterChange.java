@@ -53,8 +53,8 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
                 "stop cman there first ('cman_tool leave remove' does it)").ifPresent(dangers::add));
         epoch.victims().forEach(victim -> {
             var name = victim.name().name();
-            identity(victim.id(), name, "failed and is not fenced yet", "wait for its fencing (fence_tool ls), or make "
-                    + "sure that it is off and run fence_ack_manual " + name).ifPresent(dangers::add);
+            identity(victim.id(), name, "failed and is not fenced yet", "wait for its fencing (fence_tool ls); only if "
+                    + "that fails, make sure that it is off and run fence_ack_manual " + name).ifPresent(dangers::add);
             boolean had = now.node(name).filter(node -> node.hasMethod()).isPresent();
             if (had && next.node(name).filter(node -> !node.hasMethod()).isPresent()) {
                 dangers.add(name + " failed and is not fenced yet, and has no fence method in this file; wait for its "

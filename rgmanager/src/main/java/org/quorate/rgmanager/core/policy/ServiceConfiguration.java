@@ -18,6 +18,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.LeadingNumber;
@@ -314,6 +315,11 @@ public final class ServiceConfiguration {
     public boolean hasFenceDevice(int node) {
         return cluster.node(node).stream().flatMap(one -> one.methods().stream())
                 .anyMatch(method -> !method.devices().isEmpty());
+    }
+
+    /** Whether a device or a watchdog can fence a node. */
+    public boolean canBeFenced(int node) {
+        return hasFenceDevice(node) || WatchdogConfig.of(cluster).isPresent();
     }
 
     /** Whether every way to fence a node ends all that runs on it. One that needs unfencing is only cut off. */

@@ -17,6 +17,7 @@ import org.quorate.rgmanager.core.central.EventStep;
 import org.quorate.rgmanager.core.central.ScriptCalls;
 import org.quorate.rgmanager.core.central.ScriptCodes;
 import org.quorate.rgmanager.core.central.ScriptVariables;
+import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -206,7 +207,7 @@ final class EventRun {
             if (awaited == mine) {
                 if (!answer.why().isEmpty() && !ScriptCodes.isDone(answer.result())
                         && refusals.size() < MOST_REFUSALS) {
-                    refusals.add(context.nameOf(order.member()) + ": " + answer.why());
+                    refusals.add(new RefusalReasons(order.service(), context).ofMember(order.member(), answer.why()));
                 }
                 go(order.then().apply(answer));
             }

@@ -80,9 +80,25 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
     }
 
     public String notFenced(int owner) {
-        String node = cluster.nameOf(owner);
-        return node + ", where " + service + " ran, failed and is not fenced yet; see " + Phrase.SHOW_VICTIMS.mark()
-                + ", or make sure that " + node + " is off and run " + Phrase.CONFIRM_OFF.mark(node);
+        return cluster.nameOf(owner) + ", where " + service + " ran, failed and is not fenced yet; "
+                + fencingAdvice(List.of(owner));
+    }
+
+    /**
+     * What to do about these victims. A confirmation is advised only for one that nothing can fence: rgmanager does not
+     * hear of a fencing that fails, and a confirmation that overtakes a fencing lets a service run twice.
+     */
+    public String fencingAdvice(List<Integer> victims) {
+        return victims.stream().filter(node -> !cluster.configuration().canBeFenced(node)).findFirst()
+                .map(node -> (victims.size() == 1 ? "it" : cluster.nameOf(node)) + " has no fence device, so make sure"
+                        + " that it is off and run " + Phrase.CONFIRM_OFF.mark(cluster.nameOf(node)))
+                .orElse("see " + Phrase.SHOW_VICTIMS.mark());
+    }
+
+    /** A member's refusal behind its name, unless it begins with that name. */
+    public String ofMember(int node, String why) {
+        String name = cluster.nameOf(node);
+        return why.startsWith(name + " ") || why.startsWith(name + ", ") ? why : name + ": " + why;
     }
 
     /** Why a service that runs is not stopped for a move while there are victims. */

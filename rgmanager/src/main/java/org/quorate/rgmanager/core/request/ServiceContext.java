@@ -62,7 +62,7 @@ record ServiceContext(ServiceName name, ClusterState cluster) {
         var more = new ArrayList<>(refusals);
         String name = cluster.nameOf(node);
         String why = answer.why().isEmpty() ? answer.result().text() : answer.why();
-        more.add(FailedStart.errorIn(why, name).isPresent() ? why : name + ": " + why);
+        more.add(FailedStart.errorIn(why, name).isPresent() ? why : reasons().ofMember(node, why));
         return more;
     }
 

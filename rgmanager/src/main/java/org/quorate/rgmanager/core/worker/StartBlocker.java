@@ -134,8 +134,6 @@ public final class StartBlocker {
 
     private String notFenced(List<Integer> victims) {
         String names = victims.stream().map(context::nameOf).collect(Collectors.joining(" and "));
-        return names + " failed and may still run it; see " + Phrase.SHOW_VICTIMS.mark()
-                + ", or make sure that it is off and run "
-                + Phrase.CONFIRM_OFF.mark(context.nameOf(victims.getFirst()));
+        return names + " failed and may still run it; " + new RefusalReasons(service, context).fencingAdvice(victims);
     }
 }

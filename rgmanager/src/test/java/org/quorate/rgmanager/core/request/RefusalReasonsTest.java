@@ -14,7 +14,9 @@ import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.policy.Presence;
+import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.tree.Xml;
 import org.quorate.wording.Wording;
 
 /** The reasons given for refusals: member 1 is asked, 1 to 3 are online unless the row says otherwise. */
@@ -91,6 +93,25 @@ class RefusalReasonsTest {
         assertThat(Wording.RHCS.text(answer.why())).isEqualTo(why);
         assertThat(Wording.QUORATE.text(answer.why()))
                 .doesNotContainPattern("clusvcadm|clustat|_tool|_manual|frozen|maintenance");
+    }
+
+    @Test
+    void noConfirmationIsAdvisedForANodeThatCanBeFenced() {
+        var fenced = new TracedCluster(ServiceConfiguration.read(Xml.config("""
+                <cluster name='test' config_version='1'><clusternodes><clusternode name='n1' nodeid='1'/>
+                  <clusternode name='n2' nodeid='2'><fence><method name='1'><device name='board'/></method></fence>
+                  </clusternode></clusternodes>
+                  <fencedevices><fencedevice name='board' agent='fence_ipmilan'/></fencedevices>
+                  <rm><service name='plain'/></rm></cluster>"""), Fixture.rules()), _ -> { });
+        var plain = ServiceName.parse("plain");
+        fenced.online = List.of(1);
+        fenced.away.put(2, Presence.VICTIM);
+        fenced.records.put(plain, ServiceRecord.unwritten(plain).ownedBy(2).in(ServiceState.STARTED, 1));
+
+        var answer = fenced.request(1, ServiceRequest.DISABLE, plain, 0, false);
+
+        assertThat(Wording.RHCS.text(answer.why()))
+                .isEqualTo("n2, where service:plain ran, failed and is not fenced yet; see fence_tool ls");
     }
 
     @Test
