@@ -100,7 +100,8 @@ public final class OrderRequests {
                     forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
             case ServiceOrder.ApplyUpdate(var service) -> applyUpdate(client, service);
             case ServiceOrder.ApplyUpdates(int node) -> forNode(client, node, Kind.APPLY_UPDATES);
-            case ServiceOrder.Lasting(var act) -> handOver(client, () -> lasting.ask(client, act));
+            case ServiceOrder.Lasting(var act) -> handOver(client,
+                    () -> router.afterCatchingUp(client, act, () -> lasting.ask(client, act)));
             case ServiceOrder.CopyOrders(var from, var to) -> handOver(client, () -> lasting.copy(client, from, to));
             case ServiceOrder.CopyBans(int from, int to) -> handOver(client, () -> lasting.copy(client, from, to));
             default -> throw new AssertionError(order + " has no number on the wire");

@@ -42,6 +42,10 @@ final class OrderWrites {
         advance(client);
     }
 
+    boolean isIdle() {
+        return pending.isEmpty();
+    }
+
     void look() {
         List.copyOf(pending.keySet()).forEach(this::advance);
     }

@@ -12,6 +12,7 @@ import static org.quorate.api.rgmanager.ServiceState.FAILED;
 import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +69,8 @@ public final class RequestRouter {
     private final TakingCharge charge;
     private final StartOutcomes outcomes;
     private final Readiness readiness;
+    /** The requests that wait until this member has heard all that the others had heard when they were made. */
+    private final OrderWrites catchingUp;
     /** Unanswered requests that wait for agreement or for their own broadcast; at most for {@link #PATIENCE}. */
     private final List<Waiting> waiting = new ArrayList<>();
 
@@ -83,6 +86,7 @@ public final class RequestRouter {
         this.readiness = readiness;
         charge = new TakingCharge(context, probes);
         outcomes = new StartOutcomes(context);
+        catchingUp = new OrderWrites(context, peerCalls);
         this.answers = answers;
         this.replication = replication;
         this.events = events;
@@ -93,6 +97,36 @@ public final class RequestRouter {
 
     /** A client asks. What changes anything waits while the managers are telling each other what runs where. */
     public void clientAsks(long client, RgRequest request) {
+        if (request instanceof RgRequest.Act act && context.agreed() && !context.ending()) {
+            afterCatchingUp(client, act, () -> afterUpdate(client, request));
+        } else {
+            afterUpdate(client, request);
+        }
+    }
+
+    /**
+     * A request that seems to be fulfilled writes nothing, so nothing would show that this member's record is out of
+     * date. It first waits for a message of its own, which the group delivers behind all writes that another member may
+     * have confirmed. Later requests queue behind it.
+     */
+    void afterCatchingUp(long client, RgRequest.Act act, Runnable then) {
+        if (seemsFulfilled(act) || !catchingUp.isIdle()) {
+            catchingUp.send(client, List::of, _ -> then.run());
+        } else {
+            then.run();
+        }
+    }
+
+    private boolean seemsFulfilled(RgRequest.Act act) {
+        var record = context.record(act.service());
+        return switch (act.request()) {
+            case ENABLE -> !record.is(STOPPED, DISABLED, UNINITIALIZED);
+            case STOP, STOP_USER, DISABLE -> record.is(STOPPED, DISABLED);
+            default -> isThereAlready(act);
+        };
+    }
+
+    private void afterUpdate(long client, RgRequest request) {
         if (request instanceof RgRequest.Act act && charge.probes().isComing(act.service())) {
             charge.probes().afterUpdate(() -> clientAsks(client, request));
         } else {
@@ -199,6 +233,7 @@ public final class RequestRouter {
     /** Repeats the waiting requests, except those whose broadcast is still under way in this epoch. */
     public void look() {
         outcomes.look();
+        catchingUp.look();
         if (waiting.isEmpty() || context.isSyncing()) {
             return;
         }
