@@ -76,7 +76,8 @@ public final class Withheld {
         return new ServiceFacts(facts.replicas(), facts.failures().stream().map(one ->
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
                 facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders(),
-                facts.sightings().stream().map(Sighting::withoutOutput).toList(), facts.breaches(), facts.walk());
+                facts.sightings().stream().map(Sighting::withoutOutput).toList(), facts.breaches(), facts.walk(),
+                facts.lacks());
     }
 
     /** Without reasons and errors, and without who has given an order. */

@@ -30,7 +30,7 @@ import org.quorate.config.postgres.Holdings;
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
         List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
-        List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk) {
+        List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk, List<Lack> lacks) {
     /** Nothing is known. */
     public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
             List.of(), OrderFacts.NONE, List.of(), List.of(), List.of());
@@ -48,7 +48,18 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         sightings = sightings == null ? List.of() : List.copyOf(sightings);
         breaches = breaches == null ? List.of() : List.copyOf(breaches);
         walk = walk == null ? List.of() : List.copyOf(walk);
+        lacks = lacks == null ? List.of() : List.copyOf(lacks);
     }
+
+    /** The facts of a cluster in which no node lacks anything. */
+    public ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits, List<ServiceName> tied,
+            List<Integer> handsOff, List<Finding> findings, OrderFacts orders, List<Sighting> sightings,
+            List<Breach> breaches, List<WalkNote> walk) {
+        this(replicas, failures, waits, tied, handsOff, findings, orders, sightings, breaches, walk, List.of());
+    }
+
+    /** A node's last test has found that it lacks something for a service. */
+    public record Lack(ServiceName service, int node) {}
 
     /** A service, or its instance, runs on a node against a rule of cluster.conf. {@code why} quotes no agent. */
     public record Breach(ServiceName service, int node, String why) {}

@@ -138,10 +138,10 @@ public final class Services {
         fencing = new StopFailureFencing(context, workers);
         failed = new FailedServiceRecovery(context);
         maintenance = new Maintenance(context, events, fencing::isUnderWay);
-        settling = new Settling(context, peerCalls, workers, reconciler, replication, handsOff,
+        settling = new Settling(context, peerCalls, workers, reconciler, replication, readiness, handsOff,
                 () -> reconfiguration.isUnderWay() || probes.holdsUpdate(),
                 () -> events.isBusy() || fencing.isUnderWay());
-        orderRequests = new OrderRequests(context, peerCalls, router, answers, settling, probes);
+        orderRequests = new OrderRequests(context, peerCalls, router, answers, settling, probes, readiness);
         orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, probes.sightings(), settling);
         shutdown = new JointShutdown(context, router, answers);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,

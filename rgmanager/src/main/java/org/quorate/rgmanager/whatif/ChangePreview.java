@@ -17,7 +17,6 @@ import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ProbeExemption;
@@ -63,7 +62,7 @@ public final class ChangePreview {
         this.state = state.withoutRemoved(old, next);
         causes = ChangeCauses.between(old, next);
         changed = KnownFailures.changedBy(causes, next);
-        failures = known.without(changed);
+        failures = known.and(state, old).without(changed);
         losses = new SwitchoverLosses(old, state);
     }
 
@@ -158,9 +157,6 @@ public final class ChangePreview {
                         && !before.get(act.service()).runs();
                 (anywhere ? old.nodes().keySet() : List.of(act.target()))
                         .forEach(node -> cluster.agents().mend(act.service(), node));
-                if (act.request() == ServiceRequest.RELOCATE) {
-                    cluster.readiness().mend(act.service(), act.target());
-                }
             }
         });
         failures.plantIn(cluster);
@@ -222,7 +218,8 @@ public final class ChangePreview {
             fails = true;
             boolean managed = state.managers().stream().map(next::nameOf).anyMatch(order.node()::equals);
             remarks.add(order.service() + " would not start on " + order.node()
-                    + (managed ? "" : ", because that node is not in the cluster, or its rgmanager does not run"));
+                    + (!managed ? ", because that node is not in the cluster, or its rgmanager does not run"
+                            : ended.why().isEmpty() ? "" : " (" + ended.why() + ")"));
         } else if (reply instanceof RgReply.Ended ended && ended.result() != ServiceResult.SUCCESS) {
             fails |= ended.result().exitStatus() != 0;
             remarks.add("the order" + (order.service().isEmpty() ? "" : " for " + order.service()) + " would fail: "

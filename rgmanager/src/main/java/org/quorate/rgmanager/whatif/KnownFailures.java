@@ -5,9 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.agreement.VersionedRecord;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.whatif.Remark;
 import org.quorate.wire.internal.DraftProbe;
 
@@ -21,6 +28,21 @@ import org.quorate.wire.internal.DraftProbe;
 record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>> ofDraft, List<DraftProbe> probes) {
     KnownFailures(Map<String, List<String>> lacking) {
         this(lacking, Map.of(), List.of());
+    }
+
+    /**
+     * These, and what the members' own tests have found for the running services. A move goes by those tests, and
+     * {@code quorate check} may still have an older answer of an agent.
+     */
+    KnownFailures and(ManagerSnapshot state, ServiceConfiguration running) {
+        var owners = state.records().stream().map(VersionedRecord::record).filter(one -> one.is(ServiceState.STARTED))
+                .collect(Collectors.toMap(ServiceRecord::name, ServiceRecord::owner));
+        var all = new TreeMap<>(lacking);
+        state.attributes().forEach(one -> AttributeNames.lackingService(one.name())
+                .filter(service -> owners.getOrDefault(service, one.node()) != one.node())
+                .ifPresent(service -> all.merge(service.text(), List.of(running.nameOf(one.node())),
+                        (known, found) -> Stream.concat(known.stream(), found.stream()).distinct().sorted().toList())));
+        return new KnownFailures(all, ofDraft, probes);
     }
 
     /** Of the services that a draft changes, only its own tests count, since it may be their repair. */
@@ -48,9 +70,14 @@ record KnownFailures(Map<String, List<String>> lacking, Map<String, List<String>
         }));
     }
 
+    /** Whether a service is down because of a failure that was foretold. */
+    boolean explain(ServiceName service, Position end) {
+        return end.obstacle().equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text());
+    }
+
     /** The details of why a service is down, which rgmanager cannot know if a probe has foretold the failure. */
     String detail(ServiceName service, Position end) {
-        return end.obstacle().equals(Optional.of(Remark.NOT_STARTED)) && lacking.containsKey(service.text())
+        return explain(service, end)
                 ? "something that it needs is missing on " + String.join(", ", lacking.get(service.text()))
                         + (ofDraft.containsKey(service.text()) ? "" : "; quorate check says what")
                 : end.detail();

@@ -47,6 +47,7 @@ final class RehearsedChanges {
     private final Map<ServiceName, List<Rehearsal.Transition>> transitions;
     private final Set<ServiceName> frozen;
     private final StandInAgents agents;
+    private final StandInReadiness readiness;
     /** The whole copies that ran outside the cluster's control at the beginning. */
     private final List<Sighting> copies;
     /** The services that their owners had ceased to run by then. */
@@ -64,6 +65,7 @@ final class RehearsedChanges {
         now = ended.configuration();
         after = Position.allIn(ended);
         agents = ended.agents();
+        readiness = ended.readiness();
         whyStopped = ended.whyStopped();
         calls = ended.agents().calls().stream().collect(Collectors.groupingBy(call -> serviceOf(call.unit())));
         transitions = ended.transitions().stream().collect(Collectors.groupingBy(one -> serviceOf(one.unit())));
@@ -271,7 +273,9 @@ final class RehearsedChanges {
                     : Phrase.IT_IS_DISABLED.mark();
         }
         String reason = end.obstacle().orElseThrow().marked();
-        String detail = failures.detail(service, end);
+        String detail = readiness.reasons(service, now::nameOf).filter(_ -> failures.explain(service, end))
+                .map(why -> why + "; a start is tried, in case that test is wrong")
+                .orElseGet(() -> failures.detail(service, end));
         return "it stays down, because " + reason.substring(0, 1).toLowerCase(Locale.ROOT)
                 + reason.substring(1, reason.length() - 1) + (detail.isEmpty() ? "" : " (" + detail + ")");
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.whatif.Plan;
 
@@ -210,6 +211,45 @@ class ReadinessTest {
     }
 
     @Test
+    void noProbeIsRepeatedInTheOutageAfterASlowTest() {
+        boot(DOMAIN + "<service name='a' domain='all'><fs name='disk' device='/dev/sdb'/></service>");
+        world.node(2).testTime = Duration.ofHours(1);
+        world.ask(world.node(3), new RgRequest.Act(RELOCATE, ServiceName.parse("a"), 2, false));
+
+        runUntilCall("stop disk");
+        assertThat(world.probes).isNotEmpty();
+        world.durations.put("probe fs:disk", Duration.ofSeconds(1));
+        var stopped = world.now();
+        runUntilCall("start disk");
+
+        assertThat(stopped.until(world.now())).as(cluster::story).isLessThan(Duration.ofMillis(500));
+    }
+
+    private void runUntilCall(String call) {
+        for (int millis = 0; millis < 20_000 && !startsAndStops().contains(call); millis++) {
+            world.runUntil(world.now().plus(Duration.ofMillis(1)));
+        }
+        assertThat(startsAndStops()).contains(call);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitNamesTheNodeWhoseTestHangs(boolean drains) {
+        boot(A);
+        world.node(2).testTime = Duration.ofHours(1);
+
+        if (drains) {
+            cluster.update(A, 1);
+        } else {
+            world.ask(world.node(3), new RgRequest.Act(RELOCATE, ServiceName.parse("a"), 2, false));
+        }
+        cluster.pass(3);
+
+        assertThat(drains ? cluster.settle(1).why() : cluster.why("a").waitsFor())
+                .endsWith("the test of whether n2 is ready for it; a test that hangs counts as passed after 10 s");
+    }
+
+    @Test
     void moveToAReadyNodeDoesNotWaitForTheTestsOfOthers() {
         boot(A);
         world.node(1).testTime = Duration.ofHours(1);
@@ -238,22 +278,71 @@ class ReadinessTest {
     @CsvSource({"'', n2, true", "n2, n3, true", "n2 n3, n1, false"})
     void previewOfAMoveToANamedNodeAgreesWithTheMove(String unready, String owner, boolean interrupts) {
         boot(A);
-        // The snapshot has a lack that was repaired a moment ago.
+        // The members know of a lack that was repaired a moment ago, and of no new one.
         lack("a", 2);
         cluster.update(A);
         cluster.pass(1);
         world.node(2).lacks.clear();
         var nodes = Stream.of(unready.split(" ")).filter(name -> !name.isEmpty()).toList();
         nodes.forEach(name -> lack("a", name.charAt(1) - '0'));
+        world.nodes().forEach(node -> node.testTime = Duration.ofMillis(1500));
 
+        testForPreview();
         var preview = cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.RELOCATE, "service:a", "n2")),
-                Map.of("service:a", nodes));
+                Map.of());
         var ended = cluster.act(RELOCATE, "a", 2);
 
         assertThat("n" + ended.owner()).isEqualTo(owner);
         assertThat(preview.fails()).isEqualTo(!owner.equals("n2"));
         assertThat(preview.services().getFirst().interrupts()).isEqualTo(!startsAndStops().isEmpty())
                 .isEqualTo(interrupts);
+        assertThat(String.join("", preview.remarks())).contains(ended.why());
+    }
+
+    /** Gives the order that precedes the previews of {@code quorate}. */
+    private void testForPreview() {
+        assertThat(cluster.order(new ServiceOrder.Probe(List.of(ServiceName.parse("a")), false)).result())
+                .isEqualTo(ServiceResult.SUCCESS);
+    }
+
+    @Test
+    void previewOfADrainKnowsThatNoNodeIsReady() {
+        boot(A);
+        lack("a", 2, 3);
+        world.nodes().forEach(node -> node.testTime = Duration.ofMillis(1500));
+        var before = world.facts(world.node(1)).lacks();
+
+        testForPreview();
+        var change = cluster.preview(Fixture.maintained(2, 3, central ? "central_processing='1'" : "", A, 1))
+                .getFirst();
+
+        assertThat(world.facts(world.node(1)).lacks()).hasSize(2).isNotEqualTo(before);
+        assertThat(change.why()).contains("it stays down",
+                "n2, n3: it has no /etc/init.d/a; a start is tried, in case that test is wrong");
+    }
+
+    @Test
+    void hangingTestDelaysAPreviewOnlyBriefly() {
+        boot(A);
+        world.node(1).testTime = Duration.ofHours(1);
+        var began = world.now();
+
+        testForPreview();
+
+        assertThat(began.until(world.now())).isLessThan(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void previewQuotesNoArgumentOfAScript() {
+        boot(A);
+        lack("a", 2);
+        world.node(2).lacks.replaceAll((_, why) -> why + " --password secret");
+
+        testForPreview();
+        var preview = cluster.preview(Optional.empty(), List.of(new Plan.Step(Plan.Action.RELOCATE, "service:a", "n2")),
+                Map.of());
+
+        assertThat(preview.toString()).contains("it has no /etc/init.d/a").doesNotContain("secret");
     }
 
     @Test

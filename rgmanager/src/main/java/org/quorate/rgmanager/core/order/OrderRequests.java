@@ -8,11 +8,13 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.probe.Probes;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -30,12 +32,14 @@ public final class OrderRequests {
     private final Answers answers;
     private final Settling settling;
     private final Probes probes;
+    private final Readiness readiness;
     private final LastingOrders lasting;
     /** The clients whose orders are with the managers; empty without quorum, since no answer comes then. */
     private final SortedSet<Long> open = new TreeSet<>();
 
     public OrderRequests(CoreContext context, PeerCalls peerCalls, RequestRouter router, Answers answers,
-            Settling settling, Probes probes) {
+            Settling settling, Probes probes, Readiness readiness) {
+        this.readiness = readiness;
         this.probes = probes;
         this.context = context;
         this.peerCalls = peerCalls;
@@ -68,9 +72,13 @@ public final class OrderRequests {
         var services = order.services().isEmpty() ? context.declared() : order.services().stream()
                 .filter(this::isDeclared).flatMap(one -> probes.withDependents(one).stream()).distinct().toList();
         var purpose = order.resuming() ? ProbePurpose.RESUME_PREVIEW : ProbePurpose.SURVEY;
-        probes.after(purpose, services, () -> end(client,
+        // A preview follows, and has to start from the tests by which the move will be decided.
+        var mayMove = order.services().stream()
+                .filter(one -> !order.resuming() && isDeclared(one) && context.record(one).is(ServiceState.STARTED))
+                .toList();
+        readiness.beforePreview(mayMove, () -> probes.after(purpose, services, () -> end(client,
                 probes.reachAll() ? new Answer(ServiceResult.SUCCESS, 0, "") : new Answer(ServiceResult.WARNING, 0,
-                        "probes need quorum")));
+                        "probes need quorum"))));
     }
 
     private void carryOut(long client, ServiceOrder order) {

@@ -170,7 +170,7 @@ public final class RequestRouter {
                             context.master(), maintained()));
             case RgRequest.LockQuery() -> answer(client, new RgReply.Locked(context.records().locked()));
             case RgRequest.ExplainQuery(var service) -> answer(client, context.configuration().has(service)
-                    ? new RgReply.Explained(new Explanations(context, service).explanation())
+                    ? new RgReply.Explained(new Explanations(context, readiness, service).explanation())
                     : new RgReply.Ended(ServiceResult.NO_SERVICE, 0, unknown(service)));
             case RgRequest.SetLock _ when !ready -> answer(client, notReady());
             case RgRequest.SetLock(boolean locked) -> {

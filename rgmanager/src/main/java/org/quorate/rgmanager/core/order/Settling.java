@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.SightingRules;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.recovery.Reconciler;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.report.Explanations;
@@ -48,6 +49,7 @@ public final class Settling {
     private final Workers workers;
     private final Reconciler reconciler;
     private final Replication replication;
+    private final Readiness readiness;
     private final HandsOffNode handsOff;
     private final BooleanSupplier reconfiguring;
     private final BooleanSupplier deciding;
@@ -66,7 +68,9 @@ public final class Settling {
      * @param deciding      whether this manager handles an event, or a failed stop
      */
     public Settling(CoreContext context, PeerCalls peerCalls, Workers workers, Reconciler reconciler,
-            Replication replication, HandsOffNode handsOff, BooleanSupplier reconfiguring, BooleanSupplier deciding) {
+            Replication replication, Readiness readiness, HandsOffNode handsOff, BooleanSupplier reconfiguring,
+            BooleanSupplier deciding) {
+        this.readiness = readiness;
         this.handsOff = handsOff;
         this.context = context;
         this.peerCalls = peerCalls;
@@ -184,7 +188,7 @@ public final class Settling {
 
     private String words(ServiceName service) {
         var record = context.record(service);
-        String waitsFor = new Explanations(context, service).waitsFor();
+        String waitsFor = new Explanations(context, readiness, service).waitsFor();
         return service + " is " + Phrase.state(record.state())
                 + (record.holder() == 0 ? "" : " on " + context.nameOf(record.holder()))
                 + (waitsFor.isEmpty() ? "" : ", and waits for " + waitsFor);

@@ -32,6 +32,8 @@ public final class Readiness {
     public static final Duration LIMIT = Duration.ofSeconds(10);
     /** A member that does not act for a service leaves the question to the one that does for this long. */
     private static final Duration BYSTANDER_DELAY = Duration.ofSeconds(1);
+    /** A preview waits no longer than this. The move itself waits for the rest. */
+    private static final Duration BEFORE_PREVIEW = Duration.ofSeconds(3);
     /** Its value is the id of the round, and then each service on a line of its own. */
     private static final String QUESTION = "#ready-question";
     /** Its value is the id of the round. */
@@ -48,6 +50,8 @@ public final class Readiness {
     private final List<Request> requests = new ArrayList<>();
     /** The services that wait for a test, and that another member acts for; each with the end of this one's delay. */
     private final SortedMap<ServiceName, Moment> watched = new TreeMap<>();
+    /** The previews that wait for a round; each stays for at most {@link #BEFORE_PREVIEW}. */
+    private final List<Preview> previews = new ArrayList<>();
     /** The managers of the last agreement that answer questions. */
     private List<Integer> testers = List.of();
     /** The number of this manager's questions; only grows. */
@@ -62,8 +66,10 @@ public final class Readiness {
     private record Round(SortedMap<ServiceName, Long> versions, int configuration, SortedSet<Integer> silent,
             Moment end, List<Request> requests) {}
 
-    /** An administrator's move, with the node id of its named target or 0. */
-    private record Request(ServiceName service, int target, Runnable then) {}
+    /** An administrator's move, with the node id of its named target or 0. A preview has neither service nor target. */
+    private record Request(Optional<ServiceName> service, int target, Runnable then) {}
+
+    private record Preview(Moment end, Runnable then) {}
 
     public Readiness(CoreContext context, AttributeWrites writes) {
         this.context = context;
@@ -84,7 +90,39 @@ public final class Readiness {
      */
     public void after(ServiceName service, int target, Runnable then) {
         wanted.add(service);
-        requests.add(new Request(service, target, then));
+        requests.add(new Request(Optional.of(service), target, then));
+    }
+
+    /** Runs {@code then} once the members have been tested for these services, or sooner if a test is slow. */
+    public void beforePreview(List<ServiceName> services, Runnable then) {
+        if (services.isEmpty() || !context.agreed()) {
+            then.run();
+            return;
+        }
+        var preview = new Preview(context.now().plus(BEFORE_PREVIEW), then);
+        previews.add(preview);
+        wanted.addAll(services);
+        requests.add(new Request(Optional.empty(), 0, () -> release(preview)));
+        context.wake(BEFORE_PREVIEW, new ServicesEvent.ReadinessDue());
+    }
+
+    private void release(Preview preview) {
+        if (previews.remove(preview)) {
+            preview.then().run();
+        }
+    }
+
+    /** The members whose test holds up a move of a service, as far as this member knows of that move. */
+    public List<Integer> awaited(ServiceName service) {
+        var members = new TreeSet<Integer>();
+        for (var round : context.agreed() ? rounds.values() : List.<Round>of()) {
+            if (round.versions().containsKey(service) && context.targets().of(service).equals(Target.TEST)) {
+                members.addAll(round.silent());
+            }
+            round.requests().stream().filter(one -> one.service().equals(Optional.of(service))).forEach(one ->
+                    members.addAll(round.silent().contains(one.target()) ? List.of(one.target()) : round.silent()));
+        }
+        return List.copyOf(members);
     }
 
     /**
@@ -137,7 +175,7 @@ public final class Readiness {
     private void releaseReady(Round round) {
         var ready = round.requests().stream().filter(one -> context.isOnline(one.target())
                 && !round.silent().contains(one.target())
-                && PlacementRules.written(context).lack(one.service(), one.target()).isEmpty()).toList();
+                && PlacementRules.written(context).lack(one.service().orElseThrow(), one.target()).isEmpty()).toList();
         round.requests().removeAll(ready);
         ready.forEach(one -> one.then().run());
     }
@@ -183,10 +221,11 @@ public final class Readiness {
         own.ended(lacks);
     }
 
-    /** The time of a round may be up. */
+    /** The time of a round or of a preview may be up. */
     public void due() {
         rounds.keySet().stream().filter(id -> !context.now().isBefore(rounds.get(id).end())).toList()
                 .forEach(id -> end(id, true));
+        previews.stream().filter(one -> !context.now().isBefore(one.end())).toList().forEach(this::release);
     }
 
     /** A few seconds have passed. */

@@ -21,6 +21,7 @@ import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.policy.StopOrder;
 import org.quorate.rgmanager.core.policy.Suitability;
+import org.quorate.rgmanager.core.readiness.Readiness;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
@@ -32,12 +33,14 @@ import org.quorate.wording.Phrase;
 /** Why a service is where it is, for those who ask. */
 public final class Explanations {
     private final CoreContext context;
+    private final Readiness readiness;
     private final ServiceName service;
     private final ServiceRecord record;
 
     /** Explains this service, which the configuration has. */
-    public Explanations(CoreContext context, ServiceName service) {
+    public Explanations(CoreContext context, Readiness readiness, ServiceName service) {
         this.context = context;
+        this.readiness = readiness;
         this.service = service;
         record = Replication.summary(context, service);
     }
@@ -64,8 +67,15 @@ public final class Explanations {
     }
 
     public String waitsFor() {
-        return context.calls().awaitedBy(service).map(call -> "an agent: " + call).or(this::waitsForDependents)
-                .orElseGet(this::target);
+        return waitsForTests().or(() -> context.calls().awaitedBy(service).map(call -> "an agent: " + call))
+                .or(this::waitsForDependents).orElseGet(this::target);
+    }
+
+    private Optional<String> waitsForTests() {
+        var nodes = readiness.awaited(service).stream().map(context::nameOf).toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of("the test of whether " + String.join(" and ", nodes)
+                + (nodes.size() == 1 ? " is" : " are") + " ready for it; a test that hangs counts as passed after "
+                + Readiness.LIMIT.toSeconds() + " s");
     }
 
     private Optional<String> waitsForDependents() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.SightingRules;
@@ -71,7 +72,12 @@ public final class Facts {
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
                 replication.findings(), new StandingOrders(context).facts(), sightings(), breaches(),
                 context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).map(this::withDriver).stream()
-                        .toList());
+                        .toList(), lacks());
+    }
+
+    private List<ServiceFacts.Lack> lacks() {
+        return context.attributes().all().stream().flatMap(one -> AttributeNames.lackingService(one.name())
+                .map(service -> new ServiceFacts.Lack(service, one.node())).stream()).toList();
     }
 
     private WalkNote withDriver(WalkNote walk) {

@@ -25,7 +25,8 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.wire.internal.Sighting;
 
 /**
- * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent.
+ * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent
+ * beyond what {@code quorate check} tells that user.
  *
  * @param managers the node ids of the managers, in the order in which they would become coordinator
  * @param silent   the members without one, and the absent hands-off nodes that may still run
@@ -79,8 +80,8 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
     }
 
     /**
-     * The scores, the databases' records and holdings, rgmanager's own stored values, and 1 or 0 for each other
-     * attribute that bears on placement.
+     * The scores, the databases' records and holdings, rgmanager's own stored values, what nodes lack, and 1 or 0 for
+     * each other attribute that bears on placement.
      */
     private static List<NodeAttribute> attributesOf(CoreContext context) {
         var relations = context.configuration().relations();
@@ -109,6 +110,9 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                     || ofDatabases.contains(one.name()) || AttributeNames.outdatedUnit(one.name()).isPresent()
                     || AttributeNames.isOwn(one.name()) && one.forever()) {
                 kept.add(one);
+            } else if (AttributeNames.lackingService(one.name()).isPresent()) {
+                kept.add(NodeAttribute.of(one.node(), one.name(), false,
+                        Optional.of(withoutArguments(one.value()))));
             } else if (AttributeNames.endangersSwitchover(one)) {
                 kept.add(NodeAttribute.of(one.node(), one.name(), false, Optional.of(AttributeNames.SWITCHOVER)));
             } else if (switches.contains(one.name()) || AttributeNames.isOwn(one.name())) {
@@ -117,5 +121,10 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
             }
         }
         return kept;
+    }
+
+    /** Somebody may have written arguments, and so a password, after the path of a script that is then not found. */
+    private static String withoutArguments(String lack) {
+        return lack.replaceFirst("(?s)^(it has no [^/]*/\\S*)\\s.*", "$1");
     }
 }

@@ -73,12 +73,12 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         var effect = change.effect();
         var preview = change.changes() ? effect.lines() : effect.notes();
         if (!force && !effect.objections().isEmpty()) {
-            print(together ? effect.linesBeside(List.of()) : preview);
+            print(together ? effect.linesBesideObjections() : preview);
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
                     + (effect.objections().getLast().endsWith("?") ? "" : ".") + " Add --force to go ahead");
         }
         if (effect.fails() && (dryRun || !force)) {
-            print(together ? effect.linesBeside(effect.failures()) : preview);
+            print(together ? effect.linesBesideFailure() : preview);
             throw new IOException("nothing was changed: " + effect.failure());
         }
         print(preview);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.ServiceSettings;
@@ -14,6 +15,7 @@ import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 import org.quorate.wording.Wording;
 
@@ -42,25 +44,31 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
 
         var plan = new Plan(draft, steps, faults.lacking(), faults.probes());
         // A regular probe may find something while the prediction runs, so this is read before it.
-        var seen = sightings();
+        var seen = found();
         var predicted = predict(plan);
         var moving = predicted.preview().services().stream().filter(one -> OPERATED.contains(one.kind()))
                 .map(ServiceChange::service).toList();
-        if (!moving.isEmpty()) {
+        // A service may stay where it is only because of a lack that has been repaired since.
+        var probed = Stream.concat(moving.stream(), seen.stream().flatMap(one -> one.lacks().stream())
+                .map(ServiceFacts.Lack::service)).distinct().toList();
+        if (!probed.isEmpty()) {
             var probing = new Probing(active.paths());
-            var databases = probing.ofDatabases(moving);
-            tested = tested.and(probing.beforeStarts(moving)).and(databases.orElse(Effect.NONE));
-            predicted = databases.isEmpty() && seen.isPresent() && seen.equals(sightings()) ? predicted
-                    : predict(plan);
+            var databases = moving.isEmpty() ? Optional.<Effect>empty() : probing.ofDatabases(moving);
+            tested = tested.and(probing.beforeStarts(probed)).and(databases.orElse(Effect.NONE));
+            predicted = databases.isEmpty() && seen.isPresent() && seen.equals(found()) ? predicted : predict(plan);
         }
         return new Judged(tested.and(new Effect(predicted.notices(), List.of(), predicted.dangers()))
                 .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty(), faults);
     }
 
+    /** The results of the members' probes and tests. */
+    private record Found(List<Sighting> sightings, List<ServiceFacts.Lack> lacks) {}
+
     /** Empty if rgmanager does not answer, which the prediction reports. */
-    private Optional<List<Sighting>> sightings() {
+    private Optional<Found> found() {
         try {
-            return Optional.of(active.orders().facts().sightings());
+            var facts = active.orders().facts();
+            return Optional.of(new Found(facts.sightings(), facts.lacks()));
         } catch (IOException silent) {
             return Optional.empty();
         }

@@ -177,10 +177,16 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 .collect(Collectors.joining("; "));
     }
 
-    /** The lines that come before a refusal, without the reasons that the refusal gives. */
-    List<String> linesBeside(List<String> reasons) {
-        return Stream.concat(notes.stream().filter(note -> !reasons.contains(note)),
-                services.stream().flatMap(one -> one.lines().stream())).toList();
+    /** The lines that come before a refusal that gives the {@link #objections}. */
+    List<String> linesBesideObjections() {
+        return Stream.concat(notes.stream(), services.stream().flatMap(one -> one.lines().stream())).toList();
+    }
+
+    /** The lines that come before a refusal that gives the {@link #failure}. They must not read as an announcement. */
+    List<String> linesBesideFailure() {
+        return Stream.concat(notes.stream().filter(note -> !failures.contains(note)), services.stream()
+                .flatMap(one -> one.lines().stream())
+                .map(line -> line.startsWith(" ") ? line : "Only with --force: " + line)).toList();
     }
 
     /** The lines for people. */

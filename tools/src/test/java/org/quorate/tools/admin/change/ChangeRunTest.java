@@ -90,6 +90,16 @@ class ChangeRunTest {
     }
 
     @Test
+    void aRefusedOrderDoesNotAnnounceItsEffect() {
+        var moves = new Effect.Service("service:db", true, false, List.of("db moves to n3"));
+        var effect = new Effect(List.of("n2 is not ready"), List.of(moves), List.of(), true);
+        var change = PlannedChange.of(effect, _ -> { });
+
+        assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessageContaining("n2 is not ready");
+        assertThat(out.toString().lines()).containsExactly("Only with --force: db moves to n3");
+    }
+
+    @Test
     void anOrderThatWouldFailIsGivenOnlyByForce() throws IOException, InterruptedException {
         var effect = Effect.NONE.noting("version 4")
                 .and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));
