@@ -28,6 +28,8 @@ public record DlmConfig(Duration timewarn, boolean enableDeadlk) {
         SchemaSection values = SchemaSection.of(dlm);
         checkProtocol(dlm);
         values.check("log_debug", "enable_fencing", "enable_quorum");
+        // Release 0.5.0 ignored the attribute, whatever its value.
+        SchemaSection.of(dlm.lenient()).check("kernel");
         for (String attribute : POSIX_LOCKS) {
             SchemaSection.of(dlm.has(attribute) ? dlm : gfs).check(attribute);
         }

@@ -68,6 +68,7 @@ final class ServiceSections {
         return ElementRule.of("dlm", AT_MOST_ONCE, "dlmd", "lock manager", """
                 protocol | tcp, sctp or detect | detect | old never | transport for lock traffic; a prefix is enough
                 timewarn | cs 0.. | 500 | daemon | lock wait that starts a deadlock search, with enable_deadlk
+                kernel | flag | 0 | now | serve the kernel's lock manager, for shared LVM; a clusterfs implies it
                 log_debug | flag | 0 | old never | debug messages
                 enable_fencing | flag | 1 | old never | wait for fencing before recovery
                 enable_quorum | flag | 0 | old never | wait for quorum before recovery
