@@ -1,6 +1,8 @@
 package org.quorate.wire.internal;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.zip.CRC32;
 
 /**
  * The state of the kernel's lockspaces on one node, as dlmd's controller has it.
@@ -12,6 +14,13 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
     public KernelStatus {
         trouble = trouble == null ? "" : trouble;
         lockspaces = lockspaces == null ? List.of() : List.copyOf(lockspaces);
+    }
+
+    /** The number by which all kernels know a lockspace, as dlm_controld computes it. The kernel takes 0 for none. */
+    public static int idOf(String lockspace) {
+        var sum = new CRC32();
+        sum.update(("dlm:ls:" + lockspace + "\0").getBytes(StandardCharsets.ISO_8859_1));
+        return (int) sum.getValue() == 0 ? 1 : (int) sum.getValue();
     }
 
     /** The part that this node has in a lockspace. */
