@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param root    the folder that stands for the machine's {@code /}
  * @param byPoint the topmost mount of each mount point
  */
-record MountView(Path root, Map<String, Mount> byPoint) {
+public record MountView(Path root, Map<String, Mount> byPoint) {
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
     /** As many as the kernel follows. */
     private static final int MOST_LINKS = 40;
@@ -38,6 +38,13 @@ record MountView(Path root, Map<String, Mount> byPoint) {
                 mounts.put(fields.get(4), new Mount(fields.get(4), fields.get(2),
                         fields.get(Math.min(fields.indexOf("-") + 2, fields.size() - 1)))));
         return new MountView(root, mounts);
+    }
+
+    /** The first mount point of a device, given as MAJOR:MINOR. Bind mounts of it come later. */
+    public static Optional<String> firstPointOf(Path root, String number) {
+        return table(root.resolve("proc/self/mountinfo"))
+                .filter(fields -> fields.size() > 4 && fields.get(2).equals(number)).map(fields -> fields.get(4))
+                .findFirst();
     }
 
     /** The fields of each line of a file like fstab(5); none if it cannot be read. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.KernelReport;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.PassedTest;
 import org.quorate.wire.internal.ServiceFacts;
@@ -39,11 +41,12 @@ import org.quorate.wire.pulse.SilentDaemon;
  * @param silent       the daemons of all members that do not answer their cmand
  * @param probes       of the members, as ccsd has collected them
  * @param added        the new services that rgmanager is about to place
+ * @param kernel       of this node; empty if it does not use the kernel's lock manager
  */
 public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, InternalReply.Exclusions exclusions,
         Resources resources, List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
         List<SilentDaemon> silent, Optional<ClusterConfig> config, List<MemberProbes> probes, List<ServiceName> added,
-        ServiceFacts facts) {
+        ServiceFacts facts, Optional<KernelReport> kernel) {
     /** How long a failure from which a service has recovered stays a warning. */
     static final Duration RECENT = Duration.ofMinutes(10);
 
@@ -93,7 +96,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 ProblemKind.DAEMON_HANGS.ofNode(one.node().name(), one.daemon().program()).because(one.outlook()));
         var proofs = new ProofFindings(ofMembers());
         var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).all(),
-                        orders.all(),
+                        orders.all(), kernelProblems(all),
                         orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes(), known).all(),
                         facts.findings().stream().filter(one -> names.containsKey(one.node()))
                                 .map(one -> problemOf(one, names.get(one.node()), instances)),
@@ -110,6 +113,18 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
                 new Evidence(List.of(), causes, found, facts.waits(),
                         config.map(file -> AcceptedWarning.inForce(file.root(), nowMs)).orElse(List.of()),
                         fenceTestedMs(), proofs.latest(), passedTests()));
+    }
+
+    /** This node's own report is newer than the one that ccsd has collected, and needs no daemon. */
+    private Stream<HealthProblem> kernelProblems(List<ClusterStatus.Node> all) {
+        if (kernel.isEmpty() && probes.stream().allMatch(member -> member.kernel().equals(KernelReport.NONE))) {
+            return Stream.empty();
+        }
+        var reports = new TreeMap<String, KernelReport>();
+        ofMembers().forEach(member -> reports.put(member.node(), member.kernel()));
+        kernel.ifPresent(own -> reports.put(cman.nodeName(), own));
+        boolean disturbed = !cman.present().quorate() || all.stream().anyMatch(ClusterStatus.Node::lost);
+        return new KernelProblems(reports, disturbed, config).all();
     }
 
     private List<ClusterStatus.Instance> instances(Map<Integer, String> names, UnaryOperator<String> scrub) {

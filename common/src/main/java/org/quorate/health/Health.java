@@ -67,8 +67,11 @@ public record Health(List<HealthProblem> problems) {
             return Stream.of(membership.withoutMember());
         }
         if (!survey.best().quorum().quorate()) {
+            var kernel = survey.partition().flatMap(view -> view.evidence().findings().stream())
+                    .filter(KernelProblems::isOne);
             // All else that a partition without quorum believes may be out of date.
-            return Stream.concat(exclusions(Stream.of(survey.best())), membership.withoutQuorum());
+            return Stream.of(exclusions(Stream.of(survey.best())), membership.withoutQuorum(), kernel)
+                    .flatMap(some -> some);
         }
         // If the excluded nodes run already, the best view may be theirs, which knows of no override.
         return Stream.of(membership.withQuorum(), new ServiceProblems(survey).all(),

@@ -92,7 +92,8 @@ public record HealthProblem(String kind, String severity, String subject, List<S
 
     /** Equal for the same problem at another time or from another node. */
     List<Object> identity() {
-        return List.of(kind, subject, names);
+        // Observers hear of the other frozen nodes at different times.
+        return List.of(kind, subject, is(ProblemKind.FILES_FROZEN) ? names.subList(0, 1) : names);
     }
 
     /** For each of these problems, which have one kind and equally many names, the names that not all of them share. */

@@ -43,6 +43,9 @@ public enum ProblemKind {
                     + " confirm {0}`)."),
     NODE_CUT_OFF(Severity.CRITICAL, "{0} runs, but is cut off from {1}",
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
+    FILES_FROZEN(Severity.CRITICAL, "{0} is frozen on {1}",
+            "Programs that use it hang, and go on by themselves when the wait ends. If this lasts, read the output of"
+                    + " `dlm_tool dump` and `dmesg` there."),
     WRONG_PLUG(Severity.CRITICAL, "Fence device {1} calls {0} off, but it runs",
             "Fencing could report success and leave it running. Correct the plug or machine name."),
     NOT_UNFENCED(Severity.CRITICAL, "{0} runs, but is not unfenced at fence device {1}",
@@ -96,6 +99,11 @@ public enum ProblemKind {
     DAEMON_MISSING(Severity.WARNING, "{1} does not take part on {0}", "Start it there, or read its log."),
     DAEMON_HANGS(Severity.WARNING, "{1} does not answer on {0}",
             "Look for overload, swapping or a hung disk there, and read its log."),
+    NO_KERNEL_LOCKS(Severity.WARNING, "{0} cannot use GFS2 or shared LVM",
+            "Remove the cause. If the problem stays, run `quorate stop {0}` and `quorate start {0}`."),
+    MOUNT_WAITS(Severity.WARNING, "The mount of {1} waits on {0}",
+            "It goes on by itself when the wait ends. If this lasts, read the output of `dlm_tool dump` and `dmesg`"
+                    + " there."),
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
             "Look at the service and its storage there. It is recovered if the check reaches its timeout."),
     LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),

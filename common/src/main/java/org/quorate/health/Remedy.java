@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Prose;
 
@@ -43,6 +44,15 @@ public enum Remedy {
             + Remedy.OVERRULING),
     CLEAR_ABSENT("The service starts on no other node meanwhile. Run `quorate start {1}`, or make sure that it has"
             + " stopped there and run `quorate service clear {0}`."),
+    AWAIT_QUORUM("Programs that need it hang until quorum returns. `cman_tool nodes` shows which nodes are missing;"
+            + " repair the network to them first."),
+    FENCE_FOR_FILES("Programs that need it hang until the fencing of {2} succeeds. If that keeps failing, cut the"
+            + " power, and only then run `quorate fence confirm {3} --force`; a false confirmation destroys the file"
+            + " system."),
+    EXAMINE_AWAITED("Programs that need it hang meanwhile. Look for overload or a hung disk on {2}, and read the output"
+            + " of `dlm_tool dump` and `dmesg` there."),
+    OPEN_KERNEL_PORT("Run `quorate open-firewall` on each node, and open TCP port " + KernelLocking.PORT
+            + " in any firewall between them."),
     RAISE_TOKEN("A longer silence gets {0} fenced. Look for a backup, a snapshot or a network fault at that time, or"
             + " accept a slower failover with `quorate config set totem token={1}`.", "config set totem token={1}"),
     RAISE_TOKEN_AND_TKO("A longer silence gets {0} fenced, and the quorum disk evicts a node that stands still even"

@@ -32,6 +32,8 @@ import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wire.internal.Exclusion;
 import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.InternalReply;
+import org.quorate.wire.internal.KernelReport;
+import org.quorate.wire.internal.KernelStatus;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.MissingUnfence;
 import org.quorate.wire.internal.Obstacle;
@@ -105,7 +107,8 @@ final class Scene {
                 after("silent ").map(daemon -> new SilentDaemon(new NodeName("n2"), WatchedDaemon.valueOf(daemon), 5,
                         SilentDaemon.Remedy.REMOVAL, 120, false)).toList(),
                 Optional.of(config()), NAMES.stream().map(this::probes).toList(),
-                has("added") ? List.of(WEB) : List.of(), withheld ? Withheld.from(facts()) : facts())
+                has("added") ? List.of(WEB) : List.of(), withheld ? Withheld.from(facts()) : facts(),
+                Optional.of(kernel(self)).filter(_ -> has("gfs2")))
                 .status(NOW_MS, text -> withheld ? text : text.replace("hunter2", "..."));
     }
 
@@ -118,7 +121,18 @@ final class Scene {
                 after(node + " has tested at ").map(ms -> new PassedTest("n3", "pdu", Long.parseLong(ms))).toList(),
                 after("essential ").map(what -> new NodeReadiness.Finding(WEB.text(), what)).toList(),
                 after(node + " misses the unfencing at ").map(device -> new MissingUnfence("n3", device)).toList(),
-                after(node + " races with ").map(Scene::headStart).toList());
+                after(node + " races with ").map(Scene::headStart).toList())
+                .with(has(node + " mute") ? KernelReport.NONE : kernel(node));
+    }
+
+    /** From facts such as "n1 freezes for FENCING n3", "n2 pauses for DAEMONS" and "n2 mounts for PORT n1". */
+    private KernelReport kernel(String node) {
+        var waiting = Stream.of("freezes", "pauses", "mounts").flatMap(verb -> after(node + " " + verb + " for ")
+                .map(words -> List.of(words.split(" "))).map(words -> new KernelReport.Waiting("files",
+                        verb.equals("mounts") || has("no mount point") ? "" : "/srv", !verb.equals("mounts"),
+                        KernelStatus.Wait.valueOf(words.getFirst()), words.subList(1, words.size()),
+                        1000L * id(node), !verb.equals("pauses"))));
+        return new KernelReport(has(node + " has no module") ? "no module dlm" : "", waiting.toList());
     }
 
     /** From words such as "5 s written and untimed". It needs 20 s. */
@@ -272,7 +286,8 @@ final class Scene {
         text = text.replace("</cluster>", after("accepts ").map(words -> words.split(" ", 3))
                 .map(words -> "<accepted_warning until='%s' kind='%s' names='%s' reason='known'/>".formatted(
                         Instant.ofEpochMilli(NOW_MS + Long.parseLong(words[0])), words[1], words[2]))
-                .collect(Collectors.joining()) + "</cluster>");
+                .collect(Collectors.joining()) + (has("gfs2") && !has("unwanted") ? "<dlm kernel='1'/>" : "")
+                + "</cluster>");
         return ClusterConfig.despiteErrors(ClusterFile.parse(text.getBytes(UTF_8)).root().orElseThrow());
     }
 

@@ -195,7 +195,7 @@ final class ClusterAtRest {
                 ask(new RgRequest.InstancesQuery(), RgReply.Instances.class));
         var status = new DaemonAnswers(cman, nodes.nodes(), InternalReply.Exclusions.NONE, resources, List.of(),
                 FenceReply.Failures.NONE, List.of(), List.of(), Optional.of(site.present()), probes, List.of(),
-                ServiceFacts.NONE).status(0, text -> text);
+                ServiceFacts.NONE, Optional.empty()).status(0, text -> text);
         var findings = status.evidence().findings();
         var lacking = Observation.lacking(findings);
         var seen = new Observation(new ServiceModel.Origin(site.present(), Optional.empty(), Optional.empty(), lacking),

@@ -41,6 +41,7 @@ final class ScriptedCluster implements Closeable {
     final List<ServiceOrder> ordered = new CopyOnWriteArrayList<>();
     private final List<Closeable> open = new ArrayList<>();
     private final List<CmanReply.Node> nodes = new ArrayList<>();
+    private final TreeMap<String, Long> groups = new TreeMap<>();
     private boolean quorate = true;
 
     ScriptedCluster(Path root) {
@@ -49,6 +50,12 @@ final class ScriptedCluster implements Closeable {
 
     ScriptedCluster inquorate() {
         quorate = false;
+        return this;
+    }
+
+    /** Puts all members into the group of a daemon. */
+    ScriptedCluster inGroup(String group) {
+        groups.put(group, 1L);
         return this;
     }
 
@@ -66,8 +73,7 @@ final class ScriptedCluster implements Closeable {
     /** Begins to answer, as node 1. */
     ScriptedCluster cman() throws IOException {
         var members = nodes.stream().filter(n -> n.state().equals("Member") && n.id() != 0)
-                .map(n -> new Member(new NodeId(n.id()), new NodeName(n.name()), 1, 1, 1, new TreeMap<>(), List.of(),
-                        0))
+                .map(n -> new Member(new NodeId(n.id()), new NodeName(n.name()), 1, 1, 1, groups, List.of(), 0))
                 .toList();
         var epoch = new Epoch(12, members, quorate, 1, members.size(), List.of(), List.of(), List.of());
         var status = new CmanReply.Status("Cluster-Member", 6, "AMHA", 1037, 12, 1, -1, 1, List.of(), 1, List.of(),

@@ -26,6 +26,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.network.AltName;
 import org.quorate.essential.EssentialsSurvey;
+import org.quorate.health.read.KernelReader;
 import org.quorate.proof.ProofFiles;
 import org.quorate.system.Boot;
 import org.quorate.system.Paths;
@@ -39,6 +40,7 @@ import org.quorate.wire.internal.DraftTest;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.KernelReport;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
 import org.quorate.wire.internal.Proof;
@@ -122,7 +124,7 @@ final class OwnReadiness {
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
                 tested.untestable(), platform, boot, proofs, tested.passed(), found.essentials(), tested.notUnfenced(),
-                tested.headStarts());
+                tested.headStarts()).with(new KernelReader(paths).read().orElse(KernelReport.NONE));
     }
 
     /** Has this node's fenced test all devices; says why it did not. */

@@ -22,14 +22,19 @@ import org.quorate.api.ccs.CcsPeerRequest;
 import org.quorate.api.ccs.NodeReadiness;
 import org.quorate.api.ccs.NodeState;
 import org.quorate.ccsd.file.Document;
+import org.quorate.health.Withheld;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.KernelReport;
+import org.quorate.wire.internal.KernelStatus;
+import org.quorate.wire.internal.KernelStatusFile;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.internal.Obstacle;
 
 class StatusQueriesTest implements StatusQueries.Peers {
     private final AtomicInteger calls = new AtomicInteger();
+    private Paths paths;
     private Document active;
     private StatusQueries queries;
 
@@ -37,7 +42,8 @@ class StatusQueriesTest implements StatusQueries.Peers {
     void start(@TempDir Path root) throws Exception {
         active = Document.of(("<cluster name='c' config_version='1'><clusternodes><clusternode name='a' nodeid='1'/>"
                 + "</clusternodes></cluster>").getBytes(UTF_8), "cluster.conf");
-        queries = new StatusQueries(new Paths(root), "a", () -> active, () -> state("a"), this, Optional::empty);
+        paths = new Paths(root);
+        queries = new StatusQueries(paths, "a", () -> active, () -> state("a"), this, Optional::empty);
     }
 
     private NodeState state(String node) {
@@ -78,6 +84,16 @@ class StatusQueriesTest implements StatusQueries.Peers {
         assertThat(queries.probes(List.of(node), limitMillis)).map(MemberProbes::readiness)
                 .map(one -> one.unchecked() + one.file())
                 .containsExactly(remark);
+    }
+
+    @Test
+    void tellsOtherMembersAndAllUsersOfFrozenFiles() throws IOException {
+        assertThat(queries.ownProbes(30_000).probes().kernel()).isEqualTo(KernelReport.NONE);
+        Files.createDirectories(paths.runFolder());
+        KernelStatusFile.write(paths, new KernelStatus("", List.of(new KernelStatus.Lockspace("files",
+                KernelStatus.Role.MEMBER, List.of("a", "b"), KernelStatus.Wait.FENCING, List.of("b"), 0))));
+        assertThat(Withheld.from(queries.probes(List.of("a"), 30_000).getFirst()).kernel().waiting())
+                .map(KernelReport.Waiting::awaited).containsExactly(List.of("b"));
     }
 
     @Test

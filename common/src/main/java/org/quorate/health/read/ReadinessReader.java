@@ -14,6 +14,7 @@ import org.quorate.system.Paths;
 import org.quorate.wire.internal.InternalProtocol;
 import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.internal.KernelReport;
 import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.StatusSocket;
 
@@ -56,8 +57,12 @@ final class ReadinessReader {
         ccsd = new DaemonLink<>(socket, InternalProtocol.MESSAGES, patient, Optional.empty());
     }
 
-    /** Begins a round, if one is due. */
-    void begin(CmanReply.Status status) {
+    /**
+     * Begins a round, if one is due.
+     *
+     * @param kernel of this node. Where files can freeze, the answers matter without quorum too
+     */
+    void begin(CmanReply.Status status, Optional<KernelReport> kernel) {
         takeAnswer();
         var now = List.of(status.epoch(), (long) status.configVersion());
         if (!now.equals(state)) {
@@ -68,9 +73,11 @@ final class ReadinessReader {
         state = now;
         version = status.configVersion();
         int members = status.present().members().size();
-        var rest = last.size() == members && last.stream().allMatch(ReadinessReader::isClean) ? REST : SHORT_REST;
+        // A lockspace that waits here probably waits on the other members too.
+        var rest = last.size() == members && last.stream().allMatch(ReadinessReader::isClean)
+                && kernel.stream().allMatch(own -> own.waiting().isEmpty()) ? REST : SHORT_REST;
         boolean due = !watching || !state.equals(roundState) || System.nanoTime() - roundAt > rest.toNanos() * members;
-        if (due && round.isDone() && status.present().quorate()) {
+        if (due && round.isDone() && (kernel.isPresent() || status.present().quorate())) {
             roundState = state;
             roundAt = System.nanoTime();
             // Virtual threads would delay the end of a command.
@@ -82,6 +89,7 @@ final class ReadinessReader {
 
     private static boolean isClean(MemberProbes one) {
         return one.obstacles().isEmpty() && one.platform().isEmpty() && one.essentials().isEmpty()
+                && one.kernel().equals(KernelReport.NONE)
                 && one.readiness().equals(new NodeReadiness(one.node(), "", one.readiness().release(), "",
                         null, null, null, null, null));
     }

@@ -112,7 +112,8 @@ public final class StatusReader implements Closeable {
         if (cman.hangs() || InternalReply.Exclusions.arePossible(nodes) && cmanInternal.hangs()) {
             throw new IOException("cmand runs but does not answer; see its log");
         }
-        status.ifPresent(readiness::begin);
+        var kernel = status.flatMap(_ -> new KernelReader(paths).read());
+        status.ifPresent(one -> readiness.begin(one, kernel));
         if (!readable) {
             askForOutline();
         }
@@ -141,7 +142,7 @@ public final class StatusReader implements Closeable {
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
                 fencing.orElse(FenceReply.Failures.NONE), hung, silent, active.or(() -> onDisk), readiness.latest(),
-                added.in(resources.services(), nowMs), facts).status(nowMs, scrub);
+                added.in(resources.services(), nowMs), facts, kernel).status(nowMs, scrub);
     }
 
     /** Whether the members have changed since this status was read. */

@@ -39,7 +39,20 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
         /** The kernel's port does not connect between this node and others. */
         PORT,
         /** The kernels rebuild their locks. */
-        RECOVERY
+        RECOVERY;
+
+        /** The words that follow "waits for", such as "the fencing of node3". */
+        public String inWords(List<String> awaited) {
+            String nodes = awaited.isEmpty() ? "other nodes" : String.join(", ", awaited);
+            return switch (this) {
+                case NONE -> "nothing";
+                case QUORUM -> "quorum";
+                case FENCING -> "the fencing of " + nodes;
+                case DAEMONS -> "an answer from dlmd on " + nodes;
+                case PORT -> "a connection to the kernel of " + nodes;
+                case RECOVERY -> "the kernel's recovery" + (awaited.isEmpty() ? "" : " on " + nodes);
+            };
+        }
     }
 
     /**

@@ -18,11 +18,12 @@ import org.quorate.margin.Margin;
  * @param notUnfenced       those of its failed checks of fence devices that unfencing would end
  * @param headStarts        one if its next failure may start a fence race, else none
  * @param margins           the tightest of those that it has measured close to their limits
+ * @param kernel            what is wrong with the lockspaces of its kernel
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
         List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
-        List<HeadStart> headStarts, List<Margin> margins) {
+        List<HeadStart> headStarts, List<Margin> margins, KernelReport kernel) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -37,6 +38,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         notUnfenced = notUnfenced == null ? List.of() : notUnfenced;
         headStarts = headStarts == null ? List.of() : headStarts;
         margins = margins == null ? List.of() : margins;
+        kernel = kernel == null ? KernelReport.NONE : kernel;
     }
 
     /** A member without margins. */
@@ -45,7 +47,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
             List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
             List<HeadStart> headStarts) {
         this(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests, essentials,
-                notUnfenced, headStarts, List.of());
+                notUnfenced, headStarts, List.of(), KernelReport.NONE);
     }
 
     /** A member that has not told its proofs. */
@@ -68,12 +70,18 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
         return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
-                essentials, notUnfenced, headStarts, margins);
+                essentials, notUnfenced, headStarts, margins, kernel);
     }
 
     /** These probes with the margins that are close to their limits. */
     public MemberProbes with(List<Margin> close) {
         return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
-                passedTests, essentials, notUnfenced, headStarts, close);
+                passedTests, essentials, notUnfenced, headStarts, close, kernel);
+    }
+
+    /** These probes with a report on the kernel's lockspaces. */
+    public MemberProbes with(KernelReport report) {
+        return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
+                passedTests, essentials, notUnfenced, headStarts, margins, report);
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.tools.admin.status;
 
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import org.quorate.health.FrozenFiles;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.tools.admin.check.HealthReport;
@@ -38,6 +39,12 @@ record StatusJson(HealthReport report, Optional<LatestFault> fault, Optional<Res
                 "instances", status.instances().stream().map(one -> JsonText.object("service", one.service(),
                         "node", one.node(), "state", one.state(), "role", one.role(),
                         "canTakeOver", one.canTakeOver(), "lagBytes", one.lagBytes(), "note", one.note())).toList()));
+        var frozen = FrozenFiles.of(report.health());
+        if (!frozen.isEmpty()) {
+            document.put("frozenFiles", frozen.stream().map(one -> JsonText.object("name", one.name(),
+                    "nodes", one.nodes(), "sinceMs", one.sinceMs(), "waitsFor", one.waitsFor(),
+                    "awaited", one.awaited())).toList());
+        }
         fault.ifPresent(latest -> document.put("latestIncident", latest.json()));
         resources.ifPresent(known -> document.put("resources", known.json(status)));
         return JsonText.of(document);

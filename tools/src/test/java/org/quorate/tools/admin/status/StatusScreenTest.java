@@ -67,6 +67,19 @@ class StatusScreenTest {
     }
 
     @Test
+    void frozenFilesAreShownWithoutQuorumAndInJson() {
+        assertThat(scene.snapshot().json()).doesNotContain("frozenFiles");
+        scene.node("n2", "lost").node("n3", "lost").finding(ProblemKind.FILES_FROZEN.ofCluster("/srv", "n1, n4")
+                .because("the lockspace files waits for the kernel's recovery"));
+
+        assertThat(scene.text()).startsWith("CRITICAL: /srv is frozen on n1, n4\n")
+                .contains("Cause: the lockspace files waits", "dlm_tool dump", "n1 sees no quorum");
+        assertThat(scene.snapshot().json()).containsIgnoringWhitespaces("""
+                "frozenFiles": [{"name": "/srv", "nodes": ["n1", "n4"], "sinceMs": 0, "waitsFor": "nodes",
+                "awaited": []}]""");
+    }
+
+    @Test
     void aNodeThatIsBeingFencedIsOneProblem() {
         scene.node("n3", "lost").cause("n3", "attempt 1 runs method 1").service("web", "started", "n3");
 
