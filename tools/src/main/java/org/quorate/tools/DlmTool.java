@@ -5,22 +5,27 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanClient;
-import org.quorate.api.cman.CmanReply;
 import org.quorate.api.dlm.DlmClient;
 import org.quorate.cli.CommandLine;
+import org.quorate.health.read.KernelReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonLog;
+import org.quorate.tools.lock.KernelLockspacesText;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.tools.lock.LocksText;
 import org.quorate.tools.lock.LockspacesText;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.KernelStatus;
+import org.quorate.wire.internal.KernelStatusFile;
 
 /** {@code dlm_tool}: shows and manages the lockspaces of this node. dlm_tool(8). */
 public final class DlmTool {
     private static final String NAME = "dlm_tool";
     private static final int JOIN_OR_LEAVE_FAILED = 255;
+    /** dlmd lists a lockspace of the kernel among its own, with this before the name. */
+    private static final String KERNEL = "kernel:";
     private static final List<String> OPERATIONS = List.of("ls", "lockdump", "lockdebug", "dump", "log_plock",
             "plocks", "join", "leave", "joinleave", "deadlock_check");
     private static final String HELP = """
@@ -89,15 +94,21 @@ public final class DlmTool {
             err.println("lockspace name required");
             return 1;
         }
+        if (!List.of("ls", "dump").contains(operation) && space.isPresent() && !ofKernel(space).isEmpty()) {
+            fail(operation + " does not apply to " + space.get() + ", which is a lockspace of the kernel; "
+                    + "'dlm_tool ls " + space.get() + "' shows its state");
+            return operation.matches("join|leave|joinleave") ? JOIN_OR_LEAVE_FAILED : 1;
+        }
         return switch (operation) {
-            case "ls" -> withDaemon((dlmd, status) -> list(dlmd, status, space, line.has('n')));
-            case "lockdump" -> withDaemon((dlmd, status) -> {
-                out.print(new LocksText(status.nodeId()).dump(dlmd.locks(known(dlmd, space.get()), line.has('M'))));
+            case "ls" -> withDaemon((dlmd, cman) -> list(dlmd, cman, space, line.has('n')));
+            case "lockdump" -> withDaemon((dlmd, cman) -> {
+                out.print(new LocksText(cman.status().nodeId())
+                        .dump(dlmd.locks(known(dlmd, space.get()), line.has('M'))));
                 return 0;
             });
-            case "lockdebug" -> withDaemon((dlmd, status) -> {
+            case "lockdebug" -> withDaemon((dlmd, cman) -> {
                 var locks = dlmd.locks(known(dlmd, space.get()), true);
-                var text = new LocksText(status.nodeId());
+                var text = new LocksText(cman.status().nodeId());
                 out.print(text.debug(locks, line.has('w'), line.has('v')) + (line.has('s') ? text.summary(locks) : ""));
                 return 0;
             });
@@ -105,7 +116,7 @@ public final class DlmTool {
                 DaemonLog.print(paths, "dlm_controld", NAME, out);
                 yield 0;
             }
-            // No file system takes its POSIX locks here: there are none to show.
+            // Only a lockspace of the kernel has POSIX locks.
             case "log_plock", "plocks" -> 0;
             case "deadlock_check" -> withDaemon((dlmd, _) -> {
                 dlmd.checkDeadlocks(known(dlmd, space.get()));
@@ -146,15 +157,26 @@ public final class DlmTool {
         out.println("done");
     }
 
-    private int list(DlmClient dlmd, CmanReply.Status status, Optional<String> wanted, boolean allNodes)
+    private int list(DlmClient dlmd, CmanClient cman, Optional<String> wanted, boolean allNodes)
             throws IOException, RefusedException {
-        var all = dlmd.lockspaces();
-        if (wanted.isPresent()) {
-            var name = known(dlmd, wanted.get());
-            all = all.stream().filter(space -> space.name().equals(name)).toList();
+        var kernel = ofKernel(wanted);
+        if (wanted.isPresent() && kernel.isEmpty()) {
+            known(dlmd, wanted.get());
         }
-        out.print(new LockspacesText(status.present(), allNodes).of(all));
+        var own = dlmd.lockspaces().stream().filter(space -> wanted.map(space.name()::equals).orElse(true))
+                .filter(space -> kernel.stream().noneMatch(other -> space.name().equals(KERNEL + other.name())))
+                .toList();
+        var epoch = cman.status().present();
+        String entries = kernel.isEmpty() ? "" : new KernelLockspacesText(epoch, cman.nodes(), allNodes,
+                new KernelReader(paths)::mountPoint, System.nanoTime()).of(kernel);
+        out.print(new LockspacesText(epoch, allNodes).of(own, entries));
         return 0;
+    }
+
+    /** The kernel's lockspaces on this node, or only that of a name. */
+    private List<KernelStatus.Lockspace> ofKernel(Optional<String> wanted) {
+        return KernelStatusFile.read(paths).stream().flatMap(status -> status.lockspaces().stream())
+                .filter(one -> wanted.map(List.of(one.name(), KERNEL + one.name())::contains).orElse(true)).toList();
     }
 
     /** A name that is that of an open lockspace. */
@@ -168,12 +190,12 @@ public final class DlmTool {
     }
 
     private interface Question {
-        int ask(DlmClient dlmd, CmanReply.Status status) throws IOException, RefusedException;
+        int ask(DlmClient dlmd, CmanClient cman) throws IOException, RefusedException;
     }
 
     private int withDaemon(Question question) {
         try (var dlmd = LockDaemons.connect(paths, NAME); var cman = CmanClient.connect(paths, NAME)) {
-            return question.ask(dlmd, cman.status());
+            return question.ask(dlmd, cman);
         } catch (RefusedException refused) {
             return fail(refused.getMessage());
         } catch (IOException failed) {

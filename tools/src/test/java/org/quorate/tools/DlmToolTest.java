@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,10 @@ import org.quorate.api.dlm.DlmReply.Lockspace;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.wire.internal.KernelStatus;
+import org.quorate.wire.internal.KernelStatus.Role;
+import org.quorate.wire.internal.KernelStatus.Wait;
+import org.quorate.wire.internal.KernelStatusFile;
 
 /** The output of {@code dlm_tool}. */
 class DlmToolTest {
@@ -96,6 +102,78 @@ class DlmToolTest {
                 nodeid 2 member 0 failed 1 start 0 seq_add 0 seq_rem 13 check fence
 
                 """);
+    }
+
+    /** Gives the kernel the lockspace "files", which dlmd also lists among its own. */
+    private void inKernel(Role role, Wait wait, String... awaited) throws IOException {
+        KernelStatusFile.write(cluster.paths, new KernelStatus("", List.of(new KernelStatus.Lockspace("files", role,
+                List.of("amcluster2", "amcluster1"), wait, List.of(awaited),
+                System.nanoTime() - Duration.ofSeconds(1000).toNanos()))));
+        dlmd.close();
+        dlmd = new FakeDlmd(List.of(new Lockspace("kernel:files", List.of(1, 2), 12, true, List.of()),
+                new Lockspace("rgmanager", List.of(1, 2), 12, true, List.of())), List.of(), List.of())
+                .open(cluster.paths);
+    }
+
+    @Test
+    void listsALockspaceOfTheKernelOnce() throws IOException {
+        inKernel(Role.MEMBER, Wait.NONE);
+        assertThat(run("ls")).isZero();
+        assertThat(out.text().lines().filter(line -> line.startsWith("name")))
+                .containsExactly("name          rgmanager", "name          files");
+        assertThat(out.text()).containsPattern("members       1 2 \nkernel        running for 1... s\n\n$");
+        out.turn();
+        assertThat(run("ls", "rgmanager")).isZero();
+        assertThat(out.text()).contains("rgmanager").doesNotContain("files");
+    }
+
+    @Test
+    void explainsWhyALockspaceOfTheKernelIsFrozen() throws IOException {
+        var two = new NodeId(2);
+        var name = new NodeName("amcluster2");
+        cluster.epoch = new Epoch(13, CmanTerminal.epoch(true, 1).members(), true, 1, 1, List.of(),
+                List.of(new Departure(two, name, 1, false)), List.of(new Victim(two, name, 13)));
+        inKernel(Role.MEMBER, Wait.FENCING, "amcluster2");
+        Files.writeString(Files.createDirectories(cluster.paths.at("sys/fs/gfs2/shop:files")).resolve("id"), "8:16");
+        Files.writeString(Files.createDirectories(cluster.paths.at("proc/self")).resolve("mountinfo"),
+                "31 1 8:16 / /srv rw - gfs2 /dev/sdb rw");
+        assertThat(run("ls", "-n", "files")).isZero();
+        assertThat(out.text().replaceFirst("for 1... s", "for 1000 s")).isEqualTo("""
+                dlm lockspaces
+                name          files
+                id            0xed1d92ec
+                flags         0x00000004 kern_stop
+                change        member 2 joined 0 remove 1 failed 1 seq 13,13
+                members       1 2\s
+                new change    member 1 joined 0 remove 1 failed 1 seq 13,13
+                new status    wait_messages 0 wait_condition 1 fencing
+                new members   1\s
+                mount point   /srv
+                kernel        frozen for 1000 s, waits for the fencing of amcluster2
+                all nodes
+                nodeid 1 member 1 failed 0 start 0 seq_add 13 seq_rem 0 check none
+                nodeid 2 member 0 failed 1 start 0 seq_add 0 seq_rem 13 check fence
+
+                """);
+    }
+
+    @Test
+    void showsAMountThatWaits() throws IOException {
+        inKernel(Role.JOINING, Wait.PORT, "amcluster2");
+        assertThat(run("ls", "files")).isZero();
+        assertThat(out.text()).contains("flags         0x00000005 kern_stop,join\n", "kernel        joining for ",
+                "waits for a connection to the kernel of amcluster2\n");
+    }
+
+    @ParameterizedTest(name = "dlm_tool {0} {1}")
+    @CsvSource({"lockdump, files, 1", "lockdebug, kernel:files, 1", "plocks, files, 1", "deadlock_check, files, 1",
+        "join, files, 255", "leave, kernel:files, 255", "joinleave, files, 255"})
+    void otherActionsDoNotApplyToALockspaceOfTheKernel(String action, String name, int status) throws IOException {
+        inKernel(Role.MEMBER, Wait.NONE);
+        assertThat(run(action, name)).isEqualTo(status);
+        assertThat(out.text()).isEmpty();
+        assertThat(err.text()).startsWith("dlm_tool: " + action + " does not apply to " + name
+                + ", which is a lockspace of the kernel");
     }
 
     @Test

@@ -17,7 +17,10 @@ import org.quorate.tools.cli.Printf;
  * @param allNodes whether each node is shown, too
  */
 public record LockspacesText(Epoch epoch, boolean allNodes) {
-    private static final int STOPPED = 4;
+    static final int STOPPED = 4;
+
+    /** The part that a node has in a lockspace, and whether that lockspace is started. */
+    record Part(boolean member, boolean victim, boolean started) {}
 
     /** What a lockspace waits for; the number and the word are dlm_controld's. */
     private enum Wait {
@@ -32,10 +35,10 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
         }
     }
 
-    /** All of them; nothing where there is none. */
-    public String of(List<DlmReply.Lockspace> lockspaces) {
-        return lockspaces.isEmpty() ? "" : lockspaces.stream().map(this::one)
-                .collect(Collectors.joining("", "dlm lockspaces\n", ""));
+    /** All of them, then the entries of the kernel's; nothing where there is none. */
+    public String of(List<DlmReply.Lockspace> lockspaces, String ofKernel) {
+        return lockspaces.isEmpty() && ofKernel.isEmpty() ? "" : lockspaces.stream().map(this::one)
+                .collect(Collectors.joining("", "dlm lockspaces\n", ofKernel));
     }
 
     private String one(DlmReply.Lockspace space) {
@@ -55,16 +58,21 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
         }
         if (allNodes) {
             line(text, "all nodes");
-            nodes(space).forEach(node -> node(text, space, node));
+            nodes(space).forEach(node -> node(text, epoch, node, new Part(space.members().contains(node),
+                    space.waitsFor().contains(node), space.granting()), space.epoch()));
         }
         return text.append('\n').toString();
     }
 
     private String change(DlmReply.Lockspace space) {
-        long joined = epoch.joined().stream().filter(node -> space.members().contains(node.number())).count();
+        return change(epoch, space.members(), space.epoch());
+    }
+
+    static String change(Epoch epoch, List<Integer> members, long sequence) {
+        long joined = epoch.joined().stream().filter(node -> members.contains(node.number())).count();
         long failed = epoch.left().stream().filter(node -> !node.clean()).count();
-        return Printf.format("member %d joined %d remove %d failed %d seq %d,%d", space.members().size(),
-                joined, epoch.left().size(), failed, space.epoch(), space.epoch());
+        return Printf.format("member %d joined %d remove %d failed %d seq %d,%d", members.size(),
+                joined, epoch.left().size(), failed, sequence, sequence);
     }
 
     private static TreeSet<Integer> nodes(DlmReply.Lockspace space) {
@@ -73,13 +81,13 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
         return nodes;
     }
 
-    private void node(StringBuilder text, DlmReply.Lockspace space, int node) {
-        boolean member = space.members().contains(node);
-        boolean victim = space.waitsFor().contains(node);
+    static void node(StringBuilder text, Epoch epoch, int node, Part part, long sequence) {
+        boolean member = part.member();
+        boolean victim = part.victim();
         long since = epoch.victims().stream().filter(one -> one.id().equals(new NodeId(node)))
                 .mapToLong(one -> one.failedAt()).findFirst().orElse(0);
         line(text, "nodeid %d member %d failed %d start %d seq_add %d seq_rem %d check %s", node, member ? 1 : 0,
-                victim ? 1 : 0, member && space.granting() ? 1 : 0, member ? space.epoch() : 0, since,
+                victim ? 1 : 0, member && part.started() ? 1 : 0, member ? sequence : 0, since,
                 victim ? "fence" : epoch.quorate() ? "none" : "quorum");
     }
 
@@ -90,7 +98,7 @@ public record LockspacesText(Epoch epoch, boolean allNodes) {
         return (int) sum.getValue();
     }
 
-    private static void line(StringBuilder text, String format, Object... values) {
+    static void line(StringBuilder text, String format, Object... values) {
         text.append(Printf.format(format, values)).append('\n');
     }
 }
