@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.cli.CommandLine;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.xml.ClusterFile;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.fence.FileSystemRisk;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
 
@@ -87,7 +90,10 @@ public final class FenceAckManual {
 
     private boolean isCertain(String node) throws IOException {
         out.print("About to override fencing for " + node + ".\n");
-        out.print("Improper use of this command can cause severe file system damage.\n\n");
+        out.print("Improper use of this command can cause severe file system damage.\n");
+        var config = ClusterFile.read(paths.clusterConf()).root().map(ClusterConfig::despiteErrors);
+        FileSystemRisk.of(paths, config, node).ifPresent(risk -> out.print("In this cluster, " + risk + ".\n"));
+        out.print("\n");
         out.flush();
         err.print("Continue [NO/absolutely]? ");
         err.flush();

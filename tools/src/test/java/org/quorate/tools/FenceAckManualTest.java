@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.quorate.api.fence.FenceRequest;
 import org.quorate.system.Paths;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.KernelStatus;
+import org.quorate.wire.internal.KernelStatusFile;
 
 /** The dialogue and exit codes of fence_ack_manual. */
 class FenceAckManualTest {
@@ -56,6 +59,26 @@ class FenceAckManualTest {
             assertThat(fenced.asked()).hasSize(1).first().isInstanceOf(FenceRequest.Acknowledge.class)
                     .hasFieldOrPropertyWithValue("node", "node2");
         }
+    }
+
+    @Test
+    void namesTheDangerToSharedFileSystems() throws IOException {
+        Files.createDirectories(paths.configFolder());
+        Files.writeString(paths.clusterConf(), "<cluster name='c' config_version='1'/>");
+        run("", "node2");
+        assertThat(out.text()).isEqualTo(QUESTION);
+
+        Files.writeString(paths.clusterConf(), "<cluster name='c' config_version='1'><dlm kernel='1'/></cluster>");
+        run("", "node2");
+        assertThat(out.text()).contains("damage.\nIn this cluster, a false confirmation destroys the file systems");
+    }
+
+    @Test
+    void namesThatDangerForAMountThatHasLeftTheConfiguration() throws IOException {
+        Files.createDirectories(paths.runFolder());
+        KernelStatusFile.write(paths, new KernelStatus("", List.of()));
+        run("", "node2");
+        assertThat(out.text()).contains("a false confirmation destroys");
     }
 
     @Test

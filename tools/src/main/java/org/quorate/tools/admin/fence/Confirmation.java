@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -11,6 +13,7 @@ import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.ccs.Login;
+import org.quorate.tools.fence.FileSystemRisk;
 import org.quorate.wire.RefusedException;
 
 /**
@@ -34,8 +37,10 @@ record Confirmation(ActiveConfig active, String node, Duration patience) {
         var released = status.services().stream().filter(one -> one.owner().equals(node) && !one.frozen())
                 .map(one -> new Effect.Service(one.name(), false, false,
                         List.of(one.name() + " may then start on another node."))).toList();
-        return new PlannedChange(new Effect(List.of(node + " counts as fenced." + pause), released,
-                List.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs")),
+        var risks = Stream.concat(
+                Stream.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs"),
+                FileSystemRisk.of(active.paths(), Optional.of(active.config()), node).stream()).toList();
+        return new PlannedChange(new Effect(List.of(node + " counts as fenced." + pause), released, risks),
                 true, status.servicesKnown(), this::give);
     }
 
