@@ -22,7 +22,7 @@ install_tools() {
         apache2 mariadb-server postgresql bind9 bind9-dnsutils slapd ldap-utils samba tomcat10 \
         default-jre-headless nfs-kernel-server lvm2 xfsprogs resource-agents kmod curl systemd \
         gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap firewalld dbus-daemon tcpdump \
-        openssh-server openssh-client openssl rpm \
+        openssh-server openssh-client openssl rpm qemu-system-x86 xz-utils zstd \
         chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material ansible-core ansible-lint
     command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 }
@@ -45,7 +45,7 @@ prepare_nightly() {
     prepare
     apt-get install -yq --no-install-recommends redis-server nginx jq pgbackrest haproxy ufw \
         openipmi ipmitool snmp snmpd gnupg apt-utils python3 createrepo-c dnf debian-archive-keyring \
-        libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients qemu-system-x86 \
+        libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients \
         qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross patroni python3-etcd etcd-server
     # Debian has one version of PostgreSQL. Without micromamba, the tests of the others are skipped, and that fails.
     if command -v micromamba > /dev/null; then

@@ -39,6 +39,15 @@ public record LoopDevice(Path path, FileChannel holder) implements AutoCloseable
         return device;
     }
 
+    /** Makes another device of its part behind an offset. That one has a cache of its own. */
+    public LoopDevice from(long offsetBytes) throws IOException {
+        var part = Path.of(Output.of(Duration.ofSeconds(30), List.of("losetup", "--find", "--show", "--offset",
+                Long.toString(offsetBytes), path.toString())).text());
+        var device = new LoopDevice(part, FileChannel.open(part));
+        Output.of(Duration.ofSeconds(30), List.of("losetup", "--detach", part.toString())).text();
+        return device;
+    }
+
     /** Gives it a size such as {@code 1G}. Its file must be one of this machine. */
     public void resize(String size) {
         Output.of(Duration.ofSeconds(30), List.of("sh", "-ec",

@@ -1,0 +1,304 @@
+package org.quorate.systemtest.gfs2;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.demo.site.Blade;
+import org.quorate.demo.site.Links;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Page;
+import org.quorate.systemtest.kit.Share;
+import org.quorate.systemtest.kit.Violations;
+
+/** All cases of GFS2, on both kernels. Each has a cluster of its own. */
+@MethodSource("kernels")
+@ParameterizedClass(name = "{0} kernel")
+@Tag("alone")
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-gfs2")
+class Gfs2FaultsTest extends Gfs2Cases {
+    /** A firewall in front of the node and its virtual machine, until the next boot. */
+    private static final String BLOCK_PORT = """
+            nft 'table netdev firewall {
+                chain inbound {
+                    type filter hook ingress device bond1 priority 0
+                    tcp dport 21065 drop
+                    tcp sport 21065 drop
+                }
+            }'""";
+    private static final String OPEN_PORT = "nft add table netdev firewall; nft delete table netdev firewall";
+    private static final String WITHDRAW =
+            "setsid -f sh -c 'echo 1 > /sys/fs/gfs2/shop:files/withdraw' > /dev/null 2>&1";
+    private static final String START_LVMLOCKD = """
+            touch /etc/lvmlockd.enabled
+            setsid -f lvmlockd --foreground > /var/log/lvmlockd.log 2>&1
+            until machine run test -S /run/lvm/lvmlockd.socket; do sleep 0.2; done""";
+
+    private final Kernel kernel;
+
+    Gfs2FaultsTest(Kernel kernel) {
+        this.kernel = kernel;
+    }
+
+    static List<Kernel> kernels() {
+        return Share.ofThisRun().of(List.of(Kernel.values()));
+    }
+
+    @Override
+    Kernel kernel() {
+        return kernel;
+    }
+
+    @Test
+    void aNodeThatRebootsBeforeItIsFencedMountsAgain() throws Exception {
+        boot();
+        cluster.holdFencing();
+
+        cluster.sh(three, "setsid -f reboot > /dev/null 2>&1");
+
+        cluster.await("the reboot", () -> cluster.boots(three) == 2);
+        cluster.judge();
+        assertReplayedBy(List.of(one, two));
+    }
+
+    @Test
+    void aNodeWhoseDlmdIsKilledIsFenced() throws Exception {
+        boot();
+
+        three.signal("dlmd", "KILL");
+
+        awaitRecoveryFrom(three);
+        cluster.await("the reboot", () -> cluster.boots(three) > 1);
+        cluster.judge();
+    }
+
+    @Test
+    void aBlockedPortFailsTheMountAndFreezesNobody() throws Exception {
+        boot();
+        cluster.sh(three, "/etc/init.d/rgmanager stop; " + BLOCK_PORT);
+        Instant began = Instant.now();
+
+        var mount = three.run(Gfs2Cluster.PATIENCE, "mount", "-t", "gfs2", "/dev/vda", "/srv/files");
+
+        assertThat(mount.status()).as(mount.toString()).isEqualTo(32);
+        assertThat(cluster.text(three, "var/log/cluster/dlm_controld.log")).containsPattern("(?i)(error|warn).*21065");
+        // The token timeout is the shortest freeze that a failure causes.
+        for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(5)) {
+            assertThat(cluster.awaitWriting(List.of(one, two), at)).isLessThan(Duration.ofSeconds(10));
+        }
+        cluster.sh(three, OPEN_PORT + "; /etc/init.d/rgmanager start");
+        cluster.judge();
+        cluster.assertNobodyWasRestarted();
+    }
+
+    /** Either survivor may be removed. The victim returns, so that the other has quorum. */
+    @Test
+    void aRecoveryThatABlockedPortStallsEndsWithoutAPerson() throws Exception {
+        boot();
+        cluster.holdFencing();
+        three.powerOff();
+        cluster.awaitHeldFencing();
+
+        cluster.sh(two, BLOCK_PORT);
+        cluster.releaseFencing();
+        Instant fenced = cluster.awaitFenced(three);
+        three.powerOn();
+
+        cluster.await("records of a survivor",
+                () -> cluster.writesAgain(one, fenced).or(() -> cluster.writesAgain(two, fenced)).isPresent());
+        print("a survivor writes again behind a blocked port", Duration.between(fenced, Instant.now()));
+        cluster.await("the open port", () -> two.run("sh", "-ec", OPEN_PORT).success());
+        cluster.judge();
+    }
+
+    @Test
+    void aWithdrawIsAPanicByDefault() throws Exception {
+        boot();
+
+        cluster.sh(three, WITHDRAW);
+
+        awaitRecoveryFrom(three);
+        three.powerOn();
+        assertThat(cluster.text(three, "var/log/kernel.log")).contains("Kernel panic");
+        cluster.judge();
+    }
+
+    @Test
+    void aWithdrawWithoutAPanicLosesNoRecord() throws Exception {
+        boot("force_unmount='1' options='errors=withdraw'");
+
+        // The second write is that of the udev rule of gfs2-utils.
+        cluster.sh(three, WITHDRAW);
+        cluster.await("the withdraw", () -> cluster.text(three, "var/log/kernel.log").contains("about to withdraw"));
+        three.run("sh", "-c", "echo 1 > /sys/fs/gfs2/shop:files/lock_module/withdraw");
+
+        cluster.await("a new writer", () -> cluster.text(three, "var/log/writers").lines().count() > 1);
+        cluster.judge();
+    }
+
+    /** Two partitions merge first and want to fence the third, which is back before they have done so. */
+    @Test
+    void threePartitionsMergeOneAfterTheOther() throws Exception {
+        boot();
+        cluster.holdFencing();
+        cutAllLinks();
+
+        one.links(Links.BOTH);
+        two.links(Links.BOTH);
+        cluster.awaitHeldFencing();
+        three.links(Links.BOTH);
+
+        cluster.await("the reboot", () -> cluster.boots(three) > 1);
+        cluster.releaseFencing();
+        cluster.judge();
+        assertThat(List.of(one, two)).allMatch(node -> cluster.boots(node) == 1);
+    }
+
+    /** node1 is the master of the POSIX locks before its failure, and again after its return. */
+    @Test
+    void aReturningNodeRespectsAPosixLock() throws Exception {
+        boot();
+        cluster.sh(two, "setsid -f machine run sh -c 'echo $$ > /run/holder.pid; exec records hold /srv/files/held'"
+                + " > /run/holder 2>&1");
+        cluster.await("the lock", () -> cluster.text(two, "run/holder").equals("held\n"));
+        assertRefusedOn(one);
+
+        one.powerOff();
+        awaitRecoveryFrom(one);
+        assertRefusedOn(three);
+        one.powerOn();
+        cluster.awaitWriting(cluster.nodes());
+
+        assertRefusedOn(one);
+        assertRefusedOn(three);
+        cluster.sh(two, "machine run sh -c 'kill $(cat /run/holder.pid)'");
+        cluster.await("the release", () -> isGrantedOn(one));
+        cluster.judge();
+    }
+
+    private boolean isGrantedOn(Blade node) {
+        return cluster.sh(node, "machine run records try /srv/files/held").equals("granted");
+    }
+
+    private void assertRefusedOn(Blade node) {
+        Violations.assertNone(isGrantedOn(node) ? List.of(node + " has got the POSIX lock of node2") : List.of());
+    }
+
+    /** Without force_unmount, the service leaves its mount behind. */
+    @Test
+    void aNodeStopsAndStartsUnderAMount() throws Exception {
+        boot("");
+
+        cluster.sh(three, "quorate stop");
+
+        assertThat(cluster.sh(three, "ls /sys/kernel/dlm/")).isEmpty();
+        cluster.awaitWriting(List.of(one, two));
+        cluster.sh(three, "quorate start");
+        cluster.judge();
+        cluster.assertNobodyWasRestarted();
+    }
+
+    @Test
+    void slowFencingFailsNoCheckOfTheSurvivors() throws Exception {
+        boot();
+        cluster.holdFencing();
+        three.powerOff();
+        cluster.awaitHeldFencing();
+        Instant held = Instant.now();
+
+        // Long enough for the timeouts of a check and of the stop that would follow it.
+        cluster.waiting("frozen files").during(Duration.ofSeconds(70))
+                .until(() -> cluster.writesAgain(one, held).or(() -> cluster.writesAgain(two, held)).isEmpty());
+        assertThat(one.run(Duration.ofMinutes(1), "quorate", "check").out()).contains("frozen");
+        cluster.releaseFencing();
+
+        awaitRecoveryFrom(three);
+        three.powerOn();
+        cluster.judge();
+        assertThat(List.of(one, two)).allSatisfy(node -> {
+            assertThat(cluster.boots(node)).as("boots of " + node).isOne();
+            assertThat(cluster.text(node, "var/log/writers")).as("writers of " + node).hasLineCount(1);
+        });
+    }
+
+    /** Follows the recipe, with a smaller volume and without systemd. */
+    @Test
+    void aSharedVolumeGroupSurvivesAPowerCut() throws Exception {
+        Needs.programs("lvmlockd", "/usr/lib/ocf/resource.d/heartbeat/LVM-activate");
+        var recipe = Page.of("recipes/gfs2.md");
+        build("<rm/>", "lvm", "lvmlockd", "lvmlockctl", "dmsetup", "mkfs.gfs2");
+        cluster.nodes().forEach(Blade::powerOn);
+        cluster.await("a cluster", () -> one.run("quorate", "check").success());
+
+        edit(1, "<rm/>", block(recipe, "<dlm ") + "<rm/>");
+        for (Page.Command command : recipe.section("Shared LVM")) {
+            String line = command.line().replace("/dev/mapper/mpatha", "/dev/vda").replace("100G", "200M")
+                    .replace("systemctl enable --now lvmlockd", START_LVMLOCKD);
+            (command.where().equals("node") ? cluster.nodes() : List.of(cluster.node(command.node())))
+                    .forEach(node -> cluster.sh(node, line));
+        }
+        cluster.useFirstVolume();
+        edit(2, "<rm/>", "<rm>" + block(recipe, "LVM-activate").replace("force_unmount=\"1\"/>",
+                "force_unmount='1'><script name='writer' file='/etc/init.d/writer'/></clusterfs>") + "</rm>");
+        cluster.sh(one, "quorate config apply /etc/cluster/cluster.conf");
+        cluster.awaitWriting(cluster.nodes());
+        cluster.sh(three, "vgchange --lockstart; lvcreate --activate ey --name single --size 4M shop");
+        var second = one.run("lvchange", "--activate", "ey", "shop/single");
+        Violations.assertNone(second.success() ? List.of("shop/single is active on node1 and node3") : List.of());
+        assertThat(second.err()).contains("locked by other host");
+
+        three.powerOff();
+
+        awaitRecoveryFrom(three);
+        cluster.sh(one, "lvchange --activate ey shop/single; lvchange --activate n shop/single");
+        three.powerOn();
+        cluster.judge();
+    }
+
+    private static String block(Page page, String word) {
+        return page.blocks("xml").stream().filter(block -> block.contains(word)).findFirst().orElseThrow();
+    }
+
+    /** Makes the next version of node1's cluster.conf. */
+    private void edit(int version, String former, String replacement) throws IOException {
+        Files.writeString(one.root().orElseThrow().resolve("etc/cluster/cluster.conf"),
+                cluster.text(one, "etc/cluster/cluster.conf").replace(former, replacement)
+                        .replace("config_version=\"" + version, "config_version=\"" + (version + 1)));
+    }
+
+    /** This breaks the rule of fence_ack_manual, and shows that the judge can fail. */
+    @Test
+    void aFalseConfirmationLosesRecords() throws Exception {
+        boot("");
+        cluster.sh(three, "setsid -f sh -c 'machine run records diary /srv/files node3.diary"
+                + " | machine stamp > /srv/shared/acknowledged/node3.diary' > /dev/null 2>&1");
+        awaitDiary();
+        cluster.holdFencing();
+        three.links(Links.UNPLUGGED);
+        cluster.awaitHeldFencing();
+
+        cluster.sh(one, "fence_ack_manual -O node3");
+
+        cluster.awaitWriting(List.of(one, two));
+        awaitDiary();
+        three.powerOff();
+        assertThat(cluster.violations(one)).anyMatch(found -> found.matches("own has lost .*node3\\.diary.*"));
+        cluster.unmountOn(List.of(one, two));
+        assertThat(cluster.damage()).isNotEmpty();
+    }
+
+    private void awaitDiary() {
+        Instant now = Instant.now();
+        cluster.await("the diary", () -> cluster.acknowledged().stream()
+                .filter(entry -> entry.writer().equals("node3.diary") && entry.at().isAfter(now)).count() > 2);
+    }
+}
