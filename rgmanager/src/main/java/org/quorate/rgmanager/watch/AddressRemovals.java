@@ -1,7 +1,5 @@
 package org.quorate.rgmanager.watch;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import static org.quorate.system.CLibrary.call;
 
 import java.lang.foreign.Arena;
@@ -14,19 +12,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.quorate.system.Descriptors;
 
 /** The kernel's notices of removed addresses, from rtnetlink(7). A thread sleeps on the socket. */
 final class AddressRemovals implements AutoCloseable {
-    private static final int AF_NETLINK = 16;
-    private static final int SOCK_RAW = 3;
-    private static final int SOCK_CLOEXEC = 02000000;
     private static final int NETLINK_ROUTE = 0;
     private static final int RTMGRP_IPV4_IFADDR = 0x10;
     private static final int RTMGRP_IPV6_IFADDR = 0x100;
     private static final int RTM_DELADDR = 21;
     private static final int IFA_ADDRESS = 1;
-    /** struct sockaddr_nl: the family first, and the groups last. */
-    private static final int SOCKADDR_BYTES = 12;
     /** struct nlmsghdr, which begins with the length and the type, and struct ifaddrmsg. */
     private static final int HEADER_BYTES = 24;
     /** struct rtattr: the length and the type. */
@@ -47,22 +41,13 @@ final class AddressRemovals implements AutoCloseable {
      * @param removed told which addresses may be gone: one, or all if notices were lost
      */
     static Optional<AddressRemovals> open(Consumer<Predicate<InetAddress>> removed) {
-        var removals = new AddressRemovals(call("socket", AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE),
-                Descriptors.ofEvent());
-        if (removals.wakeUp >= 0 && removals.subscribe() && removals.start(removed)) {
+        var removals = new AddressRemovals(
+                Descriptors.ofNetlink(NETLINK_ROUTE, RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR), Descriptors.ofEvent());
+        if (removals.wakeUp >= 0 && removals.socket >= 0 && removals.start(removed)) {
             return Optional.of(removals);
         }
         removals.release();
         return Optional.empty();
-    }
-
-    private boolean subscribe() {
-        try (var arena = Arena.ofConfined()) {
-            var address = arena.allocate(SOCKADDR_BYTES, Integer.BYTES);
-            address.set(JAVA_SHORT, 0, (short) AF_NETLINK);
-            address.set(JAVA_INT, SOCKADDR_BYTES - Integer.BYTES, RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
-            return call("bind", socket, address.address(), SOCKADDR_BYTES) == 0;
-        }
     }
 
     private boolean start(Consumer<Predicate<InetAddress>> removed) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.quorate.system.Descriptors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,4 +1,4 @@
-package org.quorate.rgmanager.watch;
+package org.quorate.system;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -12,13 +12,18 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The C library's calls for process and event descriptors, on 64-bit Linux. The kernel closes both kinds on exec. */
+/** The C library's calls for process, event and netlink descriptors, on 64-bit Linux. All are closed on exec. */
 @SuppressWarnings("restricted")
-final class Descriptors {
+public final class Descriptors {
     /** The same on every architecture that has a JDK. glibc has a function for it only since 2.36. */
     private static final long SYS_PIDFD_OPEN = 434;
     private static final int EFD_CLOEXEC = 02000000;
     private static final int EFD_NONBLOCK = 04000;
+    private static final int AF_NETLINK = 16;
+    private static final int SOCK_RAW = 3;
+    private static final int SOCK_CLOEXEC = 02000000;
+    /** struct sockaddr_nl: the family first, and the groups last. */
+    private static final int SOCKADDR_BYTES = 12;
     private static final short POLLIN = 1;
     /** struct pollfd: int fd, short events, short revents. */
     private static final long POLLFD_BYTES = 8;
@@ -33,7 +38,7 @@ final class Descriptors {
     private Descriptors() {}
 
     /** A descriptor that is readable once the process has exited, whoever gets its pid next; negative on failure. */
-    static int ofProcess(long pid) {
+    public static int ofProcess(long pid) {
         try {
             return (int) (long) SYSCALL.invokeExact(SYS_PIDFD_OPEN, pid, 0L);
         } catch (Throwable mismatch) {
@@ -42,26 +47,41 @@ final class Descriptors {
     }
 
     /** A descriptor that is readable from {@link #raise} until {@link #lower}; negative on failure. */
-    static int ofEvent() {
+    public static int ofEvent() {
         return call("eventfd", 0, EFD_CLOEXEC | EFD_NONBLOCK);
     }
 
-    static void raise(int event) {
+    /** A netlink(7) socket that hears these groups of a protocol; negative on failure. */
+    public static int ofNetlink(int protocol, int groups) {
+        int socket = call("socket", AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, protocol);
+        try (var arena = Arena.ofConfined()) {
+            var address = arena.allocate(SOCKADDR_BYTES, Integer.BYTES);
+            address.set(JAVA_SHORT, 0, (short) AF_NETLINK);
+            address.set(JAVA_INT, SOCKADDR_BYTES - Integer.BYTES, groups);
+            if (socket >= 0 && call("bind", socket, address.address(), SOCKADDR_BYTES) != 0) {
+                close(socket);
+                return -1;
+            }
+            return socket;
+        }
+    }
+
+    public static void raise(int event) {
         call("eventfd_write", event, 1);
     }
 
-    static void lower(int event) {
+    public static void lower(int event) {
         try (var arena = Arena.ofConfined()) {
             call("eventfd_read", event, arena.allocate(JAVA_LONG).address());
         }
     }
 
-    static boolean isReadable(int descriptor) {
+    public static boolean isReadable(int descriptor) {
         return !poll(List.of(descriptor), 0).isEmpty();
     }
 
     /** Waits until some are readable, and returns those; none if a signal ended the wait. */
-    static List<Integer> awaitReadable(List<Integer> descriptors) {
+    public static List<Integer> awaitReadable(List<Integer> descriptors) {
         return poll(descriptors, -1);
     }
 
@@ -79,12 +99,12 @@ final class Descriptors {
         }
     }
 
-    static void close(int descriptor) {
+    public static void close(int descriptor) {
         call("close", descriptor);
     }
 
     /** How many descriptors this process may have open. */
-    static int limit() {
+    public static int limit() {
         return call("getdtablesize");
     }
 }
