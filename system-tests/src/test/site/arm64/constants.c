@@ -38,23 +38,23 @@ SAME(ArmedDevice, WDIOF_ALARMONLY);
 HOLDS(ArmedDevice_INFO_INTS * sizeof(int) == sizeof(struct watchdog_info));
 HOLDS(ArmedDevice_IDENTITY_OFFSET == offsetof(struct watchdog_info, identity));
 
-SAME(AddressRemovals, AF_NETLINK);
-SAME(AddressRemovals, SOCK_RAW);
-SAME(AddressRemovals, SOCK_CLOEXEC);
 SAME(AddressRemovals, NETLINK_ROUTE);
 SAME(AddressRemovals, RTMGRP_IPV4_IFADDR);
 SAME(AddressRemovals, RTMGRP_IPV6_IFADDR);
 SAME(AddressRemovals, RTM_DELADDR);
 SAME(AddressRemovals, IFA_ADDRESS);
-HOLDS(AddressRemovals_SOCKADDR_BYTES == sizeof(struct sockaddr_nl));
 HOLDS(AddressRemovals_HEADER_BYTES == sizeof(struct nlmsghdr) + sizeof(struct ifaddrmsg));
 
 SAME(ChildProcess, SIGCONT);
 SAME(ChildProcess, SIGSTOP);
 
+SAME(Descriptors, AF_NETLINK);
+SAME(Descriptors, SOCK_RAW);
+SAME(Descriptors, SOCK_CLOEXEC);
 SAME(Descriptors, EFD_CLOEXEC);
 SAME(Descriptors, EFD_NONBLOCK);
 SAME(Descriptors, POLLIN);
+HOLDS(Descriptors_SOCKADDR_BYTES == sizeof(struct sockaddr_nl));
 HOLDS(Descriptors_SYS_PIDFD_OPEN == SYS_pidfd_open);
 HOLDS(Descriptors_POLLFD_BYTES == sizeof(struct pollfd));
 HOLDS(Descriptors_EVENTS_OFFSET == offsetof(struct pollfd, events));
@@ -64,6 +64,17 @@ SAME(DirectFile, O_RDWR);
 SAME(DirectFile, O_EXCL);
 SAME(DirectFile, O_DSYNC);
 SAME(DirectFile, SEEK_END);
+
+SAME(KernelDevices, O_RDONLY);
+SAME(KernelDevices, O_RDWR);
+SAME(KernelDevices, O_NONBLOCK);
+SAME(KernelDevices, NETLINK_KOBJECT_UEVENT);
+SAME(KernelDevices, SOL_SOCKET);
+SAME(KernelDevices, SO_RCVBUFFORCE);
+
+SAME(KernelFiles, AF_INET);
+SAME(KernelFiles, AF_INET6);
+HOLDS(KernelFiles_SOCKADDR_STORAGE_BYTES == sizeof(struct sockaddr_storage));
 
 SAME(MemoryLock, RLIMIT_MEMLOCK);
 HOLDS(MemoryLock_ALL_PAGES_ON_FIRST_USE == (MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT));

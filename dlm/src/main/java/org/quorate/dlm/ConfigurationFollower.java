@@ -16,7 +16,7 @@ import org.quorate.system.Paths;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies what an update can change in dlmd: logging, the second link and the token timeout. */
+/** Applies what an update can change in dlmd: logging, the second link, the token timeout and the use of GFS2. */
 final class ConfigurationFollower implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFollower.class);
 
@@ -24,13 +24,16 @@ final class ConfigurationFollower implements Closeable {
     private final ClusterConfig first;
     private volatile Optional<LinkResolver> resolver = Optional.empty();
     private volatile Consumer<Duration> useToken = _ -> { };
+    private volatile Consumer<ClusterConfig> kernel = _ -> { };
 
     ConfigurationFollower(Paths paths, ClusterConfig first) {
         source = new ConfigInForce(paths, "dlmd", LOG::info);
         this.first = first;
     }
 
-    void begin(Peers peers, Consumer<LockEvent> core) {
+    void begin(Peers peers, Consumer<LockEvent> core, Consumer<ClusterConfig> toKernel) {
+        kernel = toKernel;
+        kernel.accept(first);
         useToken = token -> {
             peers.useToken(token);
             core.accept(new LockEvent.RoundChanged(Tuning.of(token).round()));
@@ -60,6 +63,7 @@ final class ConfigurationFollower implements Closeable {
             Logs.use(config.logging().of("dlm_controld"));
             useToken.accept(config.totem().token());
             resolver.ifPresent(begun -> begun.follow(config));
+            kernel.accept(config);
         } catch (IOException useless) {
             LOG.warn("cannot read the new cluster.conf, so dlmd keeps its settings: {}", useless.getMessage());
         }

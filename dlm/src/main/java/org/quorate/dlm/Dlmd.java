@@ -13,6 +13,7 @@ import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.config.validation.UnusedSettings;
 import org.quorate.daemon.ConfigInForce;
 import org.quorate.daemon.Context;
@@ -27,6 +28,7 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.net.Transport;
 import org.quorate.dlm.peer.Peers;
+import org.quorate.dlm.sysfs.KernelFiles;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
@@ -50,11 +52,23 @@ public final class Dlmd {
         var config = configuration(context.paths());
         Logs.use(config.logging().of("dlm_controld"));
         UnusedSettings.line(config.root(), "dlmd").ifPresent(LOG::info);
+        if (KernelLocking.of(config).isOn()) {
+            requireNoKernelLockspace(context.paths());
+        }
         // At once: who hears nothing of new epochs must not grant anything any more.
         return open(context.paths(), config.name(), tuning(config), Transport.available(),
                 ThisNode.sockets(context, config), DlmProtocol.PORT,
                 Optional.of(new ConfigurationFollower(context.paths(), config)),
                 why -> context.halt(ExitStatus.FAILED, "lost the connection to cmand: " + why));
+    }
+
+    /** A dlmd that started beside such a lockspace would tell the other nodes that this one has none. */
+    private static void requireNoKernelLockspace(Paths paths) throws StartFailure {
+        try {
+            new KernelFiles(paths.root()).requireNoMember();
+        } catch (IOException left) {
+            throw new StartFailure(ExitStatus.FAILED, left.getMessage());
+        }
     }
 
     private static Tuning tuning(ClusterConfig config) {
@@ -112,7 +126,8 @@ public final class Dlmd {
             var local = new InetSocketAddress(InetAddress.ofLiteral(status.addresses().getFirst()), port);
             var peers = new Peers(reactor, sockets, local, self, loop.get()::handle, loop.get()::handle);
             loop.get().start(cman, peers);
-            follower.ifPresent(one -> one.begin(peers, loop.get()::post));
+            follower.ifPresent(one -> one.begin(peers, loop.get()::post, config -> loop.get().follow(config, () ->
+                    new KernelLink(paths, new NodeId(status.nodeId()), local.getAddress(), cman, loop.get()::post))));
             cman.subscribe(true);
             // An update between reading cluster.conf and subscribing was told to nobody here.
             int version = cman.status().configVersion();

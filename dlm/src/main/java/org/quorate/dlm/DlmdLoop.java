@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.daemon.Daemon;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.GroupClient;
@@ -20,6 +24,7 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.UserClass;
+import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.HeapSizing;
@@ -44,6 +49,8 @@ final class DlmdLoop implements Closeable {
     private GroupClient<GroupMessage> cman;
     private Peers peers;
     private volatile boolean holdsState;
+    /** Present from the first cluster.conf on that wants the kernel's lock manager. */
+    private volatile Optional<KernelLink> kernel = Optional.empty();
 
     private boolean stopped;
     private int events;
@@ -61,6 +68,16 @@ final class DlmdLoop implements Closeable {
         cman = new GroupClient<>(toCman, EpochMembers.GROUP, GroupWire.ALL);
         peers = toPeers;
         cman.pulse(WatchedDaemon.DLMD, Pulse.Waits.NONE);
+    }
+
+    /** Tells the kernel's controller of a cluster.conf. The link to it is made only for a file that wants it. */
+    synchronized void follow(ClusterConfig config, Supplier<KernelLink> link) {
+        if (kernel.isPresent()) {
+            kernel.get().follow(config);
+        } else if (KernelLocking.of(config).wanted()) {
+            kernel = Optional.of(link.get());
+            kernel.get().begin(config);
+        }
     }
 
     LocalRequests programs() {
@@ -115,12 +132,18 @@ final class DlmdLoop implements Closeable {
 
     /** Disconnects all programs. Locks that they hold are not released: the programs may still rely on them. */
     void disconnectPrograms() {
+        if (kernel.isPresent()) {
+            kernel.get().beginClosing();
+        }
         reactor.executeAndWait(() -> {
             stopped = core.hasLocksInUse();
             programs.disconnectAll();
         });
         // A task of its own, so that it runs after the core has been told of the disconnects.
         reactor.executeAndWait(() -> stopped = true);
+        if (kernel.isPresent()) {
+            kernel.get().close();
+        }
     }
 
     void told(CmanEvent event) {
@@ -131,6 +154,8 @@ final class DlmdLoop implements Closeable {
             case CmanEvent.NodeFenced fenced -> post(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked(var attempt, _) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
+            case CmanEvent.Delivered delivered when delivered.group().equals(KernelLockspaces.GROUP) ->
+                    kernel.orElseThrow().delivered(delivered);
             case CmanEvent.Delivered delivered -> cman.unpack(delivered).ifPresent(
                     message -> post(new LockEvent.Told(delivered.epoch(), delivered.from(), message)));
             case CmanEvent.ConfigurationActive _ -> { /* no concern of locks */ }
@@ -167,6 +192,7 @@ final class DlmdLoop implements Closeable {
             case LockEffect.Opened opened -> LOG.info("{}", opened.line());
             case LockEffect.DeadlockBroken broken -> LOG.warn("{}", broken.line());
             case LockEffect.Freed freed -> LOG.info("{}", freed.line());
+            case LockEffect.Kernel(var action) -> kernel.orElseThrow().carryOut(action);
         }
     }
 

@@ -69,6 +69,11 @@ final class ScenarioOptions {
         select(given, PairScenario::of);
     }
 
+    @Option(names = "--gfs2", description = "Kernels mount and unmount GFS2 under the faults of another scenario.")
+    void gfs2(boolean given) {
+        select(given, FileSystemsScenario::of);
+    }
+
     @Option(names = "--shifting", description = "Quorum moves between partitions while fencing fails.")
     void shifting(boolean given) {
         select(given, Scenario::shifting);

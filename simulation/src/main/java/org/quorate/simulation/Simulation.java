@@ -41,7 +41,7 @@ public final class Simulation {
     private static final List<Integer> TIMES = List.of(1, 2, 3, 6);
 
     private final long seed;
-    private final String replay;
+    private String replay;
     private final ClusterConfig config;
     private final List<Fault> faults = new ArrayList<>();
     private final List<Invariant> always = new ArrayList<>();
@@ -74,6 +74,12 @@ public final class Simulation {
      */
     public static Simulation of(long seed, String replay, byte[] clusterConf) {
         return new Simulation(seed, replay, clusterConf);
+    }
+
+    /** Names another option of {@link ClusterSim}, for a scenario that is built on this one. */
+    Simulation replayedBy(String option) {
+        replay = seed + " " + option;
+        return this;
     }
 
     ClusterConfig config() {

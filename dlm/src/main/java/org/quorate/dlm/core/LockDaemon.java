@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
@@ -35,6 +36,7 @@ import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
 import org.quorate.dlm.core.state.UserClass;
+import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 import org.quorate.wire.pulse.Pulse;
@@ -58,6 +60,9 @@ public final class LockDaemon {
     private final Deadlines deadlines;
     private final DeadlockSearch deadlocks;
     private final Tuning tuning;
+    private final UnfencedNodes victims = new UnfencedNodes();
+    /** Present from {@code KernelAttached} on. */
+    private Optional<KernelControl> kernel = Optional.empty();
     /** Messages by epoch number, in arrival order; only of epochs later than the current one. */
     private final Map<Long, List<Heard>> early = new LinkedHashMap<>();
     /** Lock traffic of this epoch that waits for recovery; empty between events once that is finished. */
@@ -73,7 +78,6 @@ public final class LockDaemon {
      * @param tuning {@link Tuning#of} in production
      */
     public LockDaemon(NodeId self, Tuning tuning) {
-        var victims = new UnfencedNodes();
         var unanswered = new PendingRequests();
         outbox = new Outbox(self);
         directory = new Directory(victims);
@@ -85,7 +89,8 @@ public final class LockDaemon {
         deadlines = new Deadlines(outbox, localLocks);
         clients = new Clients(outbox, localLocks, lockspaces, abandoned, deadlines, tuning.lockLimit());
         recovery = new Recovery(outbox, victims, directory, masters, localLocks, lockspaces, tuning.part());
-        rollCall = new RollCall(outbox, recovery, unanswered, localLocks, tuning.round());
+        rollCall = new RollCall(outbox, recovery, unanswered, localLocks, tuning.round(),
+                () -> kernel.isEmpty() ? List.of() : kernel.get().unreachable());
         deadlocks = new DeadlockSearch(outbox, recovery, localLocks, tuning);
         this.tuning = tuning;
     }
@@ -99,7 +104,10 @@ public final class LockDaemon {
     public List<LockEffect> on(LockEvent event, Moment now) {
         switch (event) {
             case EpochInstalled(var epoch) -> install(epoch, now);
-            case NodeFenced(var node, var through) -> recovery.settle(node, through);
+            case NodeFenced(var node, var through) -> {
+                recovery.settle(node, through);
+                kernel.ifPresent(control -> control.review(now));
+            }
             case StateHeld(var number) -> {
                 lockspaces.stateHeld(number);
                 recovery.advance();
@@ -118,6 +126,11 @@ public final class LockDaemon {
             case LookDue(var number) -> rollCall.look(number, now);
             case LinkChanged(var peer, var state) -> rollCall.linkChanged(peer, state);
             case LockEvent.RoundChanged(var round) -> rollCall.useRound(round);
+            case LockEvent.KernelAttached() -> {
+                kernel = Optional.of(new KernelControl(outbox, victims, recovery, lockspaces));
+                kernel.get().install(now);
+            }
+            case LockEvent.Kernel(var inner) -> kernel.orElseThrow().on(inner, now);
         }
         settleDown(now);
         return outbox.drain();
@@ -130,7 +143,10 @@ public final class LockDaemon {
             workOneSlice(now);
         }
         lockspaces.followRecovery(recovery.isQuorate(), recovery.isOpen());
-        lockspaces.followDormancy(dormancy.isReached());
+        if (kernel.isPresent()) {
+            kernel.get().reviewMounts(now);
+        }
+        followDormancy();
         if (lockspaces.takeChange()) {
             recovery.spacesChanged(lockspaces.names());
             hearSelf(now);
@@ -141,6 +157,10 @@ public final class LockDaemon {
         }
         assert !recovery.isOpen() || unopened.isEmpty() : "lock traffic is left waiting after recovery";
         rollCall.keepLooking(now);
+    }
+
+    private void followDormancy() {
+        lockspaces.followDormancy(dormancy.isReached() && (kernel.isEmpty() || !kernel.get().holdsLocks()));
     }
 
     private void hearSelf(Moment now) {
@@ -178,8 +198,9 @@ public final class LockDaemon {
         unopened.clear();
         early.keySet().removeIf(number -> number < epoch.number());
         dormancy.install(epoch.mayGrant());
-        lockspaces.followDormancy(dormancy.isReached());
+        followDormancy();
         recovery.install(epoch);
+        kernel.ifPresent(control -> control.install(now));
         rollCall.install(now);
         deadlocks.interrupt();
         if (!epoch.quorate()) {
@@ -245,6 +266,8 @@ public final class LockDaemon {
             case PeerMessage.Surveyed part -> deadlocks.heard(from, part);
             case PeerMessage.Deadlocked(var number, var turn) ->
                 localLocks.find(number).ifPresent(lock -> localLocks.abort(lock, turn, LockStatus.EDEADLK));
+            case PeerMessage.Range(var lockspace, var range) ->
+                kernel.ifPresent(control -> control.on(new KernelEvent.RangeHeard(from, lockspace, range), now));
         }
     }
 
@@ -266,7 +289,7 @@ public final class LockDaemon {
         } else if (!lockspaces.permits(clients.userOf(client), asked.asked())) {
             outbox.add(new LockEffect.Refuse(client, request, new Refused("EACCES", "permission denied",
                     "only root may do this; others may lock where dlm_tool join -m allows it")));
-        } else {
+        } else if (kernel.isEmpty() || !kernel.get().refuses(asked)) {
             serve(asked, now);
         }
     }
@@ -347,8 +370,8 @@ public final class LockDaemon {
 
     /** The answer for cmand. It looks at the locks only while another dlmd is silent. */
     public Pulse.Waits waits(PulseQuestion question) {
-        return new Pulse.Waits(question.silent().stream().filter(this::holdsUpALock).toList(), rollCall.absent(),
-                false);
+        return new Pulse.Waits(question.silent().stream().filter(node -> holdsUpALock(node)
+                || kernel.isPresent() && kernel.get().isHeldUpBy(node)).toList(), rollCall.absent(), false);
     }
 
     private boolean holdsUpALock(NodeId node) {

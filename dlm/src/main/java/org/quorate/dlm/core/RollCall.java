@@ -6,9 +6,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.config.KernelLocking;
 import org.quorate.dlm.core.message.GroupMessage.Present;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
@@ -43,6 +46,8 @@ final class RollCall {
     private final LocalLocks localLocks;
     private final Pings pings;
     private final PeerConnections connections;
+    /** The nodes whose kernels do not answer this node's kernel. They count as missed, like a silent dlmd. */
+    private final Supplier<List<NodeId>> unreachableKernels;
 
     /** The length of a round; it follows the token timeout. */
     private Duration length;
@@ -71,7 +76,9 @@ final class RollCall {
     /** What was said last in this epoch of a dlmd that nothing can be done about; once is enough. */
     private String warned = "";
 
-    RollCall(Outbox outbox, Recovery recovery, PendingRequests unanswered, LocalLocks localLocks, Duration length) {
+    RollCall(Outbox outbox, Recovery recovery, PendingRequests unanswered, LocalLocks localLocks, Duration length,
+            Supplier<List<NodeId>> unreachableKernels) {
+        this.unreachableKernels = unreachableKernels;
         this.outbox = outbox;
         this.recovery = recovery;
         this.unanswered = unanswered;
@@ -189,8 +196,9 @@ final class RollCall {
     /** Decided anew for each word, since other nodes' rounds can put off this node's next look for long. */
     private List<NodeId> missed(Moment now) {
         var overdue = overdue(now);
-        return silent.stream().filter(peer -> overdue.isEmpty() || round >= SHORT_ROUNDS || overdue.contains(peer))
-                .filter(peer -> !connections.isExcused(peer, now)).toList();
+        var daemons = silent.stream().filter(peer -> overdue.isEmpty() || round >= SHORT_ROUNDS
+                || overdue.contains(peer)).filter(peer -> !connections.isExcused(peer, now));
+        return Stream.concat(daemons, unreachableKernels.get().stream()).distinct().toList();
     }
 
     private void say(int inRound, Moment now) {
@@ -262,6 +270,10 @@ final class RollCall {
     }
 
     private String why(List<NodeName> names, Absentees absent) {
+        if (unreachableKernels.get().stream().anyMatch(absent.nodes()::contains)) {
+            return "GFS2 is frozen: the kernel of " + text(names) + " does not answer on TCP port "
+                    + KernelLocking.PORT + ", though heartbeats arrive";
+        }
         return "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
                 + " heartbeats arrive; " + connections.faultTowards(absent.nodes()).map(LinkState::text)
                         .orElse("dlmd.log on these nodes says why");

@@ -22,6 +22,7 @@ import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.message.TransactionLock;
+import org.quorate.dlm.range.RangeMessage;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
 import org.quorate.wire.Protocol;
@@ -122,6 +123,11 @@ public final class PeerLayout implements Messages.Layout<SequencedMessage> {
             }
             case PeerMessage.Ping() -> out.writeByte(16);
             case PeerMessage.Pong() -> out.writeByte(17);
+            case PeerMessage.Range(var lockspace, var range) -> {
+                out.writeByte(18);
+                putText(out, lockspace);
+                out.write(range.toBytes());
+            }
             case PeerMessage.Deadlocked(var lock, var turn) -> {
                 out.writeByte(15);
                 out.writeLong(lock);
@@ -242,7 +248,7 @@ public final class PeerLayout implements Messages.Layout<SequencedMessage> {
         return here;
     }
 
-    private static PeerMessage message(FieldReader in) {
+    private static PeerMessage message(FieldReader in) throws MalformedFrameException {
         int kind = in.readUnsignedByte();
         return switch (kind) {
             case 1 -> here(in);
@@ -265,6 +271,7 @@ public final class PeerLayout implements Messages.Layout<SequencedMessage> {
             case 15 -> new PeerMessage.Deadlocked(in.readLong(), in.readInt());
             case 16 -> new PeerMessage.Ping();
             case 17 -> new PeerMessage.Pong();
+            case 18 -> new PeerMessage.Range(text(in), RangeMessage.read(in.read(in.available())));
             default -> throw new IllegalArgumentException("unknown kind " + kind);
         };
     }

@@ -130,7 +130,8 @@ final class SimulatedDaemons {
             case LockEffect.WakeAt wake -> timers.get(node).add(wake);
             // Nobody is slow where no time passes.
             case LockEffect.Say _, LockEffect.Kill _, LockEffect.HeldUp _, LockEffect.DeadlockBroken _ -> { }
-            case LockEffect.Opened _, LockEffect.Refuse _, LockEffect.Tell _, LockEffect.Freed _ ->
+            case LockEffect.Opened _, LockEffect.Refuse _, LockEffect.Tell _, LockEffect.Freed _,
+                    LockEffect.Kernel _ ->
                 note("    " + node + " " + effect.line());
         }
     }

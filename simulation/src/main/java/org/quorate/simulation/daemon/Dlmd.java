@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,6 +24,10 @@ import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.dlm.kernel.KernelEvent;
+import org.quorate.dlm.kernel.KernelLockspaces;
+import org.quorate.dlm.kernel.KernelMessage;
+import org.quorate.simulation.kernel.Kernels.ControllerDefect;
 import org.quorate.simulation.world.LocalConnection;
 import org.quorate.simulation.world.SimulatedProcess;
 
@@ -37,6 +42,7 @@ final class Dlmd {
     private final SimulatedProcess process;
     private final LockDaemon core;
     private final CmanLink cman;
+    private final Optional<KernelShell> kernel;
     private final SortedMap<Long, Client> clients = new TreeMap<>();
     private final SortedMap<NodeId, ArrayDeque<PeerEnvelope>> outgoing = new TreeMap<>();
     /** The peers to which the last attempt did not get through. */
@@ -68,7 +74,9 @@ final class Dlmd {
             process.end();
         }, core::waits);
         cman.tell(new CmanRequest.Subscribe(true));
+        kernel = node.kernel().map(_ -> new KernelShell(node, process, cman, this::on));
         cman.tell(new CmanRequest.JoinGroup(GROUP, false));
+        kernel.ifPresent(KernelShell::attach);
     }
 
     /** As in production, but with many small messages, and resources that are given up while they are still wanted. */
@@ -109,6 +117,9 @@ final class Dlmd {
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
             case CmanEvent.Delivered(var group, var epoch, var from, var payload) when group.equals(GROUP) ->
                     on(new LockEvent.Told(epoch, from, (GroupMessage) node.site().unpack(payload)));
+            case CmanEvent.Delivered(var group, var epoch, var from, var payload)
+                    when group.equals(KernelLockspaces.GROUP) -> on(new LockEvent.Kernel(
+                            new KernelEvent.Told(epoch, from, (KernelMessage) node.site().unpack(payload))));
             case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { }
         }
     }
@@ -128,7 +139,15 @@ final class Dlmd {
         refused.clear();
         // The core keeps them until it has the epoch.
         repeated.forEach(this::receive);
-        on(new LockEvent.EpochInstalled(epoch));
+        on(new LockEvent.EpochInstalled(breaks(ControllerDefect.STARTS_BEFORE_FENCING) ? epoch.withVictims(List.of())
+                : epoch));
+        if (breaks(ControllerDefect.DORMANT_WITH_A_MOUNT) && holdsState) {
+            cman.tell(new CmanRequest.HoldState(GROUP, true, !epoch.mayGrant()));
+        }
+    }
+
+    private boolean breaks(ControllerDefect defect) {
+        return node.site().kernels().filter(kernels -> kernels.has(defect)).isPresent();
     }
 
     private void on(LockEvent event) {
@@ -196,6 +215,7 @@ final class Dlmd {
             case LockEffect.Opened opened -> node.say("dlmd", opened.line());
             case LockEffect.DeadlockBroken broken -> node.say("dlmd", broken.line());
             case LockEffect.Freed freed -> node.say("dlmd", freed.line());
+            case LockEffect.Kernel(var action) -> kernel.orElseThrow().carryOut(action);
         }
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.simulation.daemon;
 
 import java.time.Duration;
 import java.util.List;
+import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.time.Moment;
 
@@ -24,6 +25,12 @@ final class Rejoin {
     Rejoin(SimulatedNode node, SimulatedProcess init) {
         this.node = node;
         this.init = init;
+    }
+
+    /** Whether a living dlmd still counts a lockspace of the kernel as state. */
+    static boolean listsKernelLockspace(Machine machine) {
+        return machine.process("dlmd").isPresent() && ((List<?>) machine.runDirectory()
+                .getOrDefault(LOCKSPACES, List.of())).stream().anyMatch(name -> name.toString().startsWith("kernel:"));
     }
 
     void begin() {

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.config.ClusterConfig;
+import org.quorate.simulation.kernel.SimulatedKernel;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
@@ -22,6 +23,7 @@ public final class SimulatedNode {
     private static final Duration QUICKEST_START = Duration.ofMillis(50);
     private static final Duration SLOWEST_START = Duration.ofMillis(600);
     private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
+    private static final Duration UNMOUNT_LIMIT = Duration.ofSeconds(60);
     private static final Duration QUICKEST_BOOT = Duration.ofMillis(300);
     private static final Duration SLOWEST_BOOT = Duration.ofSeconds(6);
 
@@ -194,6 +196,11 @@ public final class SimulatedNode {
         return dlmd.filter(one -> one.process().isAlive());
     }
 
+    /** Its kernel, if that has GFS2 and the machine is on. */
+    public Optional<SimulatedKernel> kernel() {
+        return site.kernels().flatMap(all -> all.of(machine.id()));
+    }
+
     public Site site() {
         return site;
     }
@@ -266,7 +273,7 @@ public final class SimulatedNode {
     }
 
     private void startDlmd() {
-        if (!running("dlmd") && cmand().isPresent()) {
+        if (!running("dlmd") && cmand().isPresent() && kernel().filter(SimulatedKernel::refusesController).isEmpty()) {
             dlmd = Optional.of(new Dlmd(this, machine.start("dlmd")));
         }
     }
@@ -391,14 +398,27 @@ public final class SimulatedNode {
         say("init", "shutting down");
         machine.process(LockUser.PROGRAM).ifPresent(SimulatedProcess::end);
         rgmanager().ifPresent(Rgmanager::endInOrder);
-        machine.process("init").ifPresent(init -> waitFor(init, () -> rgmanager().isEmpty(), () -> {
+        machine.process("init").ifPresent(init -> waitFor(init, () -> rgmanager().isEmpty(), () -> unmount(init, () -> {
             fenced().ifPresent(Fenced::leaveAndEnd);
             waitFor(init, () -> !running("fenced"), () -> {
                 machine.process("dlmd").ifPresent(SimulatedProcess::end);
                 qdiskd.filter(_ -> running("qdiskd")).ifPresent(Qdiskd::stop);
                 waitFor(init, () -> !running("qdiskd"), () -> cmand().ifPresent(Cmand::leave));
             });
-        }));
+        })));
+    }
+
+    /** The stop of the unit {@code dlm.service}. */
+    private void unmount(SimulatedProcess init, Runnable then) {
+        if (kernel().filter(SimulatedKernel::hasLockspace).isPresent()) {
+            kernel().get().unmountAll();
+            init.at(now().plus(UNMOUNT_LIMIT), () -> kernel().filter(SimulatedKernel::hasLockspace).ifPresent(_ -> {
+                site.world().happened(new WorldEvent.Disturbed(List.of(machine.id()), now()));
+                reboot();
+            }));
+        }
+        waitFor(init, () -> kernel().filter(SimulatedKernel::hasLockspace).isEmpty()
+                && !Rejoin.listsKernelLockspace(machine), then);
     }
 
     private void waitFor(SimulatedProcess init, BooleanSupplier over, Runnable then) {

@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.simulation.disk.SimulatedDisk;
+import org.quorate.simulation.kernel.Kernels;
 import org.quorate.simulation.network.Group;
 import org.quorate.simulation.network.Links;
 import org.quorate.simulation.network.PeerConnections;
@@ -48,6 +49,7 @@ public final class Site {
     private final List<ManagerWatcher> managerWatchers = new ArrayList<>();
     private final Chance chance;
     private final Optional<SimulatedDisk> disk;
+    private Optional<Kernels> kernels = Optional.empty();
     private final SortedMap<NodeId, SimulatedNode> nodes = new TreeMap<>();
     private final List<Object> payloads = new ArrayList<>();
     private final SortedMap<Integer, ClusterConfig> versions = new TreeMap<>();
@@ -166,6 +168,17 @@ public final class Site {
     /** The quorum disk, if cluster.conf has one. */
     public Optional<SimulatedDisk> disk() {
         return disk;
+    }
+
+    /** Gives the machines, which are all off, kernels with GFS2. Every dlmd then controls its kernel. */
+    public Kernels installKernels() {
+        kernels = Optional.of(new Kernels(world, links, chance.branch()));
+        return kernels.get();
+    }
+
+    /** The kernels with GFS2, if the machines have such. */
+    public Optional<Kernels> kernels() {
+        return kernels;
     }
 
     /** Who hears whom. */

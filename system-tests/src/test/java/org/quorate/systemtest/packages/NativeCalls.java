@@ -13,8 +13,8 @@ import org.quorate.system.SystemLog;
 final class NativeCalls {
     private static final List<String> CLASSES = List.of("system.MemoryLock", "system.PosixSpawn", "system.Priority",
             "system.SystemCalls", "system.SystemLog", "cman.watchdog.ArmedDevice", "qdisk.disk.DirectFile",
-            "rgmanager.watch.Descriptors", "rgmanager.watch.AddressRemovals", "system.ChildProcess",
-            "system.SpareThreads");
+            "system.Descriptors", "rgmanager.watch.AddressRemovals", "system.ChildProcess",
+            "system.SpareThreads", "dlm.sysfs.KernelDevices", "dlm.sysfs.KernelFiles");
     private static final int INFO = 6;
 
     private NativeCalls() {}

@@ -8,6 +8,7 @@ import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.dlm.range.RangeMessage;
 
 /**
  * What dlmds say to each other. Each message belongs to one epoch; between two nodes the messages of an epoch come in
@@ -126,7 +127,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** A message beside the lock protocol itself: for purges, deadlock detection or tests of a connection. */
+    /** A message beside the lock protocol itself: for purges, deadlocks, tests of a connection or POSIX locks. */
     sealed interface Extension extends PeerMessage {}
 
     /** Release the orphans of a process (0: all) in a lockspace. */
@@ -150,4 +151,7 @@ public sealed interface PeerMessage {
 
     /** The sender's core runs, and the connections work in both directions. */
     record Pong() implements Extension {}
+
+    /** A message about the POSIX locks in a lockspace of the kernel. Only members of that lockspace get one. */
+    record Range(String lockspace, RangeMessage message) implements Extension {}
 }

@@ -8,6 +8,7 @@ import org.quorate.api.dlm.DlmReply;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.TransactionLock;
+import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 
@@ -114,6 +115,14 @@ public sealed interface LockEffect {
         @Override
         public String line() {
             return why;
+        }
+    }
+
+    /** An action for the shell of the kernel's controller. */
+    record Kernel(KernelEffect.ForShell action) implements LockEffect {
+        @Override
+        public String line() {
+            return "kernel: " + action;
         }
     }
 

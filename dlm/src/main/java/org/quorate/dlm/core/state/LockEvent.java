@@ -6,6 +6,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.time.Moment;
 
 /** An input to dlmd's core. */
@@ -60,4 +61,10 @@ public sealed interface LockEvent {
 
     /** It is time to look who keeps this node waiting; the number is that of the looking. */
     record LookDue(long number) implements LockEvent {}
+
+    /** dlmd controls the kernel's lock manager from now on. It comes at most once. */
+    record KernelAttached() implements LockEvent {}
+
+    /** An event for the controller of the kernel's lock manager, after {@link KernelAttached}. */
+    record Kernel(KernelEvent event) implements LockEvent {}
 }

@@ -138,6 +138,11 @@ public final class Lockspaces {
         return inUse && !dormant && holdConfirmed < holdAsked;
     }
 
+    /** Whether cmand has confirmed that this node holds state, and may take locks. */
+    public boolean isStateHeld() {
+        return held && !toldDormant && holdConfirmed == holdAsked;
+    }
+
     /** Answers a request as soon as cmand knows that this node holds state. */
     public void confirm(long client, long request) {
         openings.add(new Opening(client, request));

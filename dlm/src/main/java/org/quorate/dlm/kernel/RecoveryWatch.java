@@ -1,0 +1,73 @@
+package org.quorate.dlm.kernel;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.api.cman.NodeId;
+import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
+import org.quorate.time.Moment;
+
+/** The progress of the kernel's recovery in one lockspace, which follows each start. The kernel only tells if asked. */
+final class RecoveryWatch {
+    /** Kernels that reach each other do so in milliseconds. The roll call takes several rounds more. */
+    private static final Duration CONNECTING_LIMIT = Duration.ofSeconds(5);
+
+    private final String lockspace;
+    private final ControllerContext context;
+    /** The moment of the latest start. */
+    private Moment started = Moment.START;
+    /** Empty while the lockspace is stopped, and until the first reading after a start. */
+    private Optional<KernelEvent.RecoveryRead> reading = Optional.empty();
+    /** Whether the lockspace runs, and its recovery is not known to be over. */
+    private boolean underWay;
+    /** Whether a reading has been ordered and has not come. */
+    private boolean asked;
+    /** The number of starts so far, which tells the readings of the latest from earlier ones. */
+    private long starts;
+
+    RecoveryWatch(String lockspace, ControllerContext context) {
+        this.lockspace = lockspace;
+        this.context = context;
+    }
+
+    void started() {
+        started = context.now();
+        starts++;
+        underWay = true;
+    }
+
+    void stopped() {
+        underWay = false;
+        reading = Optional.empty();
+    }
+
+    void look() {
+        if (underWay && !asked) {
+            asked = true;
+            context.add(new KernelEffect.ReadRecovery(lockspace, starts));
+        }
+    }
+
+    void read(KernelEvent.RecoveryRead read) {
+        asked = false;
+        if (underWay && read.start() == starts) {
+            reading = Optional.of(read);
+            underWay = read.stage() != RecoveryStage.DONE;
+        }
+    }
+
+    boolean isUnderWay() {
+        return underWay;
+    }
+
+    /** The other node that the kernel waits for, if it is known. */
+    Optional<NodeId> awaited() {
+        return reading.filter(read -> underWay && read.awaited() > 0).map(read -> new NodeId(read.awaited()))
+                .filter(node -> !node.equals(context.self()) && context.epoch().has(node));
+    }
+
+    /** The node whose kernel has not answered at all since the start, if that is long ago. */
+    Optional<NodeId> unreachable() {
+        return awaited().filter(_ -> reading.orElseThrow().stage() == RecoveryStage.CONNECTING
+                && started.plus(CONNECTING_LIMIT).isBefore(context.now()));
+    }
+}

@@ -1,0 +1,184 @@
+package org.quorate.dlm.sysfs;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.KernelLocking;
+import org.quorate.dlm.kernel.KernelEffect;
+import org.quorate.dlm.kernel.KernelEvent;
+import org.quorate.dlm.kernel.KernelMessage;
+import org.quorate.wire.internal.KernelStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the controller's effects on this machine's kernel, and passes on what the kernel says. */
+public final class KernelShell implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KernelShell.class);
+    /** The other members wait for these writes, so a kernel that blocks one for so long counts as failed. */
+    private static final Duration WRITE_LIMIT = Duration.ofSeconds(60);
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(3);
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+
+    private final KernelFiles files;
+    private final KernelDevices devices;
+    private final InetAddress address;
+    private final Links links;
+    private final ExecutorService writes = thread("kernel-writes");
+    private final ExecutorService answers = thread("kernel-answers");
+    private final ExecutorService listener = thread("kernel-events");
+
+    /** The rest of dlmd. Any thread may call these. */
+    public interface Links {
+        /** Queues an event for the controller. */
+        void post(KernelEvent event);
+
+        /** Sends to all controllers of an epoch. */
+        void say(long epoch, KernelMessage message);
+
+        /** Stores the status for the commands. */
+        void publish(KernelStatus status);
+
+        /** Ends dlmd at once. */
+        void abort(String why);
+    }
+
+    private KernelShell(KernelFiles files, KernelDevices devices, InetAddress address, Links links) {
+        this.files = files;
+        this.devices = devices;
+        this.address = address;
+        this.links = links;
+    }
+
+    /**
+     * Takes control of a kernel that has no lockspace. Its events wait until {@link #listen}.
+     *
+     * @throws IOException with one line that has the remedy
+     */
+    public static KernelShell open(Path root, String cluster, NodeId self, InetAddress address, Links links)
+            throws IOException, InterruptedException {
+        var files = new KernelFiles(root);
+        KernelPrograms.loadModule(files);
+        if (KernelPrograms.otherControllerRuns()) {
+            throw new IOException("dlm_controld controls the kernel's lock manager; unmount GFS2 on all nodes, and"
+                    + " remove that program");
+        }
+        files.failWaitingMounts();
+        var devices = new KernelDevices(root);
+        try {
+            files.configure(cluster, self, address);
+        } catch (IOException failed) {
+            devices.close();
+            throw failed;
+        }
+        return new KernelShell(files, devices, address, links);
+    }
+
+    /** Begins to pass on the kernel's events. */
+    public void listen() {
+        Consumer<KernelEvent> events = links::post;
+        listener.execute(() -> guarded(() -> devices.listen(events)));
+    }
+
+    /** Returns at once. */
+    public void carryOut(KernelEffect.ForShell effect) {
+        switch (effect) {
+            case KernelEffect.Queued queued -> writes.execute(() -> inTime(queued));
+            case KernelEffect.AnswerRange(var answer) -> answers.execute(() -> guarded(() -> devices.answer(answer)));
+            case KernelEffect.TestPort test -> Thread.ofVirtual().name("kernel-port-" + test.peer()).start(() ->
+                    links.post(new KernelEvent.PortTested(test.number(), test.peer(), connects(test.address()))));
+            case KernelEffect.Publish(var status) -> links.publish(status);
+            case KernelEffect.Log(boolean warning, var line) -> (warning ? LOG.atWarn() : LOG.atInfo()).log(line);
+            case KernelEffect.Abort(var why) -> links.abort(why);
+        }
+    }
+
+    private void inTime(KernelEffect.Queued effect) {
+        var done = new CompletableFuture<Boolean>().completeOnTimeout(false, WRITE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        var _ = done.thenAccept(ended -> {
+            if (!ended) {
+                links.abort("the kernel has blocked " + effect + " for " + WRITE_LIMIT.toSeconds() + " s");
+            }
+        });
+        guarded(() -> write(effect));
+        done.complete(true);
+    }
+
+    private void write(KernelEffect.Queued effect) throws IOException, InterruptedException {
+        switch (effect) {
+            case KernelEffect.AddPeer(var node, var peer) -> files.addPeer(node, InetAddress.ofLiteral(peer));
+            case KernelEffect.RemovePeer(var node) -> files.removePeer(node);
+            case KernelEffect.Identify(var lockspace, int id) -> files.identify(lockspace, id);
+            case KernelEffect.Stop(var lockspace) -> files.stop(lockspace);
+            case KernelEffect.ResetConnections() -> KernelPrograms.resetConnections().ifPresent(why ->
+                    LOG.warn("cannot reset the kernel's connections, so GFS2 may need two more minutes: {}", why));
+            case KernelEffect.Start start -> files.start(start);
+            case KernelEffect.Forget(var lockspace) -> files.forget(lockspace);
+            case KernelEffect.Answer(var lockspace, var verdict) -> files.answer(lockspace, verdict);
+            case KernelEffect.ReadRecovery order -> links.post(files.readRecovery(order));
+            case KernelEffect.Say(long epoch, var message) -> links.say(epoch, message);
+            case KernelEffect.Confirm(var then) -> links.post(then);
+        }
+    }
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** After a failure the kernel's state is unknown, and no later order may rely on it. */
+    private void guarded(Work work) {
+        try {
+            work.run();
+        } catch (IOException | InterruptedException | RuntimeException | Error failed) {
+            writes.shutdownNow();
+            links.abort("lost control of the kernel's lock manager: " + failed);
+        }
+    }
+
+    private boolean connects(String peer) {
+        try (var socket = new Socket()) {
+            socket.bind(new InetSocketAddress(address, 0));
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(peer), KernelLocking.PORT),
+                    (int) CONNECT_LIMIT.toMillis());
+            return true;
+        } catch (IOException | IllegalArgumentException failed) {
+            LOG.debug("cannot connect to the kernel of {}: {}", peer, failed.getMessage());
+            return false;
+        }
+    }
+
+    private static ExecutorService thread(String name) {
+        return Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** Finishes the queued writes, and gives up the kernel. No effect may follow. */
+    @Override
+    public void close() {
+        devices.endListening();
+        try {
+            if (hasEnded(listener) && hasEnded(writes) && hasEnded(answers)) {
+                devices.close();
+                if (!files.hasLockspace()) {
+                    files.clear();
+                }
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot remove the cluster's addresses from the kernel: {}", failed.getMessage());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean hasEnded(ExecutorService thread) throws InterruptedException {
+        thread.shutdown();
+        return thread.awaitTermination(CLOSE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+    }
+}
