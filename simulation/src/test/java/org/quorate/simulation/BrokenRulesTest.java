@@ -1,5 +1,6 @@
 package org.quorate.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -11,11 +12,14 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.simulation.daemon.ServiceLocks;
+import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.fault.Fault;
 import org.quorate.simulation.fault.Faults;
@@ -25,10 +29,12 @@ import org.quorate.simulation.invariant.MemberOrVictim;
 import org.quorate.simulation.invariant.NoTwoHolders;
 import org.quorate.simulation.invariant.NoTwoOwners;
 import org.quorate.simulation.invariant.OneQuorum;
+import org.quorate.simulation.kernel.Kernels.ControllerDefect;
 import org.quorate.simulation.lasting.Defect;
 import org.quorate.simulation.policy.EveryServiceWhereItsPolicySays;
 import org.quorate.simulation.policy.NothingElseRuns;
 import org.quorate.simulation.world.WorldEvent;
+import org.quorate.time.Chance;
 
 /** A world in which a rule is broken on purpose: the invariants must see it, or they would prove nothing. */
 class BrokenRulesTest {
@@ -55,6 +61,22 @@ class BrokenRulesTest {
     private static String firstFailure(LongFunction<Simulation> scenario, Consumer<Site> change) {
         return LongStream.range(0, 20).mapToObj(seed -> failure(scenario.apply(seed).with(change)))
                 .flatMap(Optional::stream).findFirst().orElse("nothing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STARTS_BEFORE_FENCING, a writer is dropped", "KEEPS_ADDRESSES, a journal is not replayed",
+        "DORMANT_WITH_A_MOUNT, a writer is dropped"})
+    void aControllerThatBreaksARuleDamagesTheFileSystem(ControllerDefect defect, String damage) {
+        String conf = Simulation.text("three-nodes.conf");
+        String used = defect == ControllerDefect.DORMANT_WITH_A_MOUNT
+                ? WatchdogScenario.withWatchdog(WatchdogScenario.withoutDevices(conf), 4) : conf;
+        // Without the other invariants, which might notice first.
+        LongFunction<Simulation> scenario = seed -> FileSystemsScenario.on(
+                Simulation.of(seed, "", used.getBytes(UTF_8)), Chance.of(seed))
+                .faults(Faults.partitions(Faults.Partition.FULL).oftener(2)).with(site ->
+                        site.nodes().forEach(SimulatedNode::runsNoLockUser));
+
+        assertThat(firstFailure(scenario, site -> site.kernels().orElseThrow().breakRule(defect))).contains(damage);
     }
 
     @Test

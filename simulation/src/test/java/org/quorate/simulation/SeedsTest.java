@@ -39,6 +39,7 @@ class SeedsTest {
             new Seeds("work by hand", 160, ByHandScenario::of),
             new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
             new Seeds("planned moves", 200, MovesScenario::of),
+            new Seeds("cluster file systems", 100, FileSystemsScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));
 
     @ParameterizedTest(name = "{0}")
