@@ -26,6 +26,7 @@ final class BootFiles {
 
     private final Paths paths;
     private final Set<Path> fstab;
+    private final boolean gfs2InFstab;
     /** The file of each unit, by its name. */
     private final Map<String, Path> units = new HashMap<>();
     /** The link by which a target wants a unit, by its name. */
@@ -36,6 +37,7 @@ final class BootFiles {
     BootFiles(Paths paths) throws IOException {
         this.paths = paths;
         fstab = MountTable.points(paths.at("etc/fstab"));
+        gfs2InFstab = MountTable.hasType(paths.at("etc/fstab"), "gfs2");
         for (String directory : UNIT_PATH) {
             for (var file : list(paths.at(directory))) {
                 units.putIfAbsent(nameOf(file), file);
@@ -72,8 +74,11 @@ final class BootFiles {
             case "script" -> resource.attribute("file").map(INIT_SCRIPT::matcher).filter(Matcher::matches)
                     .flatMap(script -> unitStarter(script.group(1) + ".service"));
             case "vm" -> resource.attribute("name").map(name -> startLinks.get(name + ".xml"));
-            // The other types of file systems may be mounted on several nodes.
             case "fs" -> ClusterMounts.pointOf(resource).filter(fstab::contains).map(_ -> paths.at("etc/fstab"));
+            // Several nodes may mount GFS2, but fstab comes before dlmd, so that mount fails at any mount point.
+            case "clusterfs" -> Optional.of(paths.at("etc/fstab")).filter(_ -> gfs2InFstab
+                    || resource.attribute("fstype", "").equals("gfs2")
+                            && ClusterMounts.pointOf(resource).filter(fstab::contains).isPresent());
             default -> Optional.empty();
         };
     }

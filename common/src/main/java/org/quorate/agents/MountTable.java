@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A reader of files in the format of fstab(5). */
 final class MountTable {
@@ -19,13 +20,22 @@ final class MountTable {
 
     /** The mount points without the option {@code noauto}; none if the file is missing. */
     static Set<Path> points(Path file) throws IOException {
+        return automatic(file).flatMap(fields -> ClusterMounts.absolute(unescaped(fields[1])).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether it has a file system of this type without the option {@code noauto}. */
+    static boolean hasType(Path file, String type) throws IOException {
+        return automatic(file).anyMatch(fields -> fields.length > 2 && fields[2].equals(type));
+    }
+
+    private static Stream<String[]> automatic(Path file) throws IOException {
         if (!Files.exists(file)) {
-            return Set.of();
+            return Stream.empty();
         }
         return new String(Files.readAllBytes(file), UTF_8).lines().map(line -> line.strip().split("\\s+"))
                 .filter(fields -> fields.length > 1 && !fields[0].startsWith("#"))
-                .filter(fields -> fields.length < 4 || !List.of(fields[3].split(",")).contains("noauto"))
-                .flatMap(fields -> ClusterMounts.absolute(unescaped(fields[1])).stream()).collect(Collectors.toSet());
+                .filter(fields -> fields.length < 4 || !List.of(fields[3].split(",")).contains("noauto"));
     }
 
     private static String unescaped(String field) {

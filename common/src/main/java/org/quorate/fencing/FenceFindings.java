@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.PacemakerRedirect;
@@ -64,10 +65,12 @@ public final class FenceFindings {
     public static List<Problem> advice(ClusterConfig config) {
         var problems = new Problems();
         var devices = new HashSet<String>();
+        String harm = KernelLocking.of(config).wanted() ? "it would destroy GFS2 or shared LVM"
+                : "its services could run twice";
         for (var use : uses(config)) {
             if (use.device().callsSuspendedOff() && devices.add(use.device().name())) {
                 problems.warning(use.element(), "fence-suspended", use.subject() + " uses " + use.device().agentName()
-                        + ", which reports a suspended machine as off, so its services could run twice if it resumes",
+                        + ", which reports a suspended machine as off, so " + harm + " if it resumes",
                         "do not suspend cluster nodes, and never resume one that was fenced");
             }
         }

@@ -93,6 +93,10 @@ class InspectionTest {
             1 | <vm name='g'/>                  | etc/libvirt/qemu/autostart/g.xml
             1 | <fs mountpoint='/a b/'/>        | etc/fstab=/dev/x+/a\\040b+ext4+defaults
             0 | <fs mountpoint='/a'/>           | etc/fstab=/dev/x+/a+ext4+ro,noauto
+            1 | <clusterfs mountpoint='/a'/>    | etc/fstab=/dev/x+/b+gfs2+_netdev
+            0 | <clusterfs mountpoint='/a'/>    | etc/fstab=/dev/x+/a+gfs2+noauto
+            0 | <clusterfs mountpoint='/a'/>    | etc/fstab=/dev/x+/a+ocfs2+_netdev
+            1 | <clusterfs mountpoint='/a' fstype='gfs2'/> | etc/fstab=/dev/x+/a+auto+defaults
             0 | <fs mountpoint='/a'/>           | etc/fstab=#/dev/x+/a+ext4+defaults
             """)
     void findsWhatStartsAtBoot(int found, String resources, String files) throws IOException {

@@ -28,6 +28,11 @@ public final class Mounts {
         return split(options).filter(WITHOUT_LOCKS.asMatchPredicate()).findFirst();
     }
 
+    /** Whether these mount options keep the locks of {@code flock} and {@code fcntl} within each node. */
+    public static boolean hasLocalFileLocks(String options) {
+        return split(options).anyMatch("localflocks"::equals);
+    }
+
     /** Whether this is a cluster file system with its locks in use. */
     static boolean hasClusterLocks(String type, String options) {
         return CLUSTER_TYPES.contains(type) && optionWithoutLocks(options).isEmpty();

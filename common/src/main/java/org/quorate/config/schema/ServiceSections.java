@@ -73,7 +73,7 @@ final class ServiceSections {
                 enable_fencing | flag | 1 | old never | wait for fencing before recovery
                 enable_quorum | flag | 0 | old never | wait for quorum before recovery
                 enable_deadlk | flag | 0 | daemon | search for deadlocks between transactions automatically
-                enable_plock | flag | 1 | old never | POSIX locks of cluster file systems
+                enable_plock | flag | 1 | old never | POSIX locks of cluster file systems; they are always on
                 plock_ownership | flag | 1 | old never | keep POSIX locks on the node that uses them
                 plock_debug | flag | 0 | old never | debug messages for POSIX locks
                 plock_rate_limit | int 0.. | 0 | old never | POSIX lock operations per second; 0 is no limit

@@ -127,7 +127,7 @@ final class SystemResources {
                 fsid | text | - | - | NFS file system id, inherited by children
                 nfslock | truth | - | from:service/@nfslock | NFS lock workaround, taken from the service
                 nfsrestart | truth | - | newer | restart NFS daemons when unmounting fails
-                options | text | - | - | mount options
+                options | text | - | - | mount options; GFS2 gets errors=panic unless they have errors= or debug
                 use_findmnt | truth | - | newer | use findmnt to look for mounts
                 """).over("fs 1/3", "clusterfs 1/3", "nfsexport 3/1");
     }

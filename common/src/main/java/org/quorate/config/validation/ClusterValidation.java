@@ -80,6 +80,7 @@ public record ClusterValidation(Optional<ClusterConfig> config, List<Problem> pr
         DomainRules.check(rm.child("failoverdomains"), config);
         EventRules.check(rm, config);
         ResourceTreeRules.check(rm, config, types);
+        KernelRules.check(config, problems);
     }
 
     /** Whether the file may be put into force. */

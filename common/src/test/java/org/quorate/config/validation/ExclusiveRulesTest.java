@@ -17,7 +17,7 @@ class ExclusiveRulesTest {
         # the error        | in a service with instances
         ""                 | <clusterfs MOUNT/>
         ""                 | <clusterfs MOUNT fstype='gfs' options=''/>
-        ""                 | <clusterfs MOUNT fstype='gfs2' options='lockproto=lock_dlm,localflocks'/>
+        ""                 | <clusterfs MOUNT fstype='gfs2' options='lockproto=lock_dlm,noatime'/>
         ""                 | <clusterfs MOUNT fstype='ocfs2'/>
         mount-type         | <clusterfs MOUNT fstype='ext4'/>
         mount-type         | <clusterfs MOUNT fstype='gfs2,ext4'/>
@@ -98,7 +98,7 @@ class ExclusiveRulesTest {
         String document = """
                 <cluster name='c' config_version='1'><clusternodes><clusternode name='n1' nodeid='1'/>
                 <clusternode name='n2' nodeid='2'/><clusternode name='n3' nodeid='3'/></clusternodes><rm>%s</rm>
-                </cluster>""".formatted(rm.replace("<O=", "<ocf name='o' provider='heartbeat' type=")
+                <fence_daemon watchdog='/dev/watchdog'/></cluster>""".formatted(rm.replace("<O=", "<ocf name='o' provider='heartbeat' type=")
                 .replace("MOUNT", "name='m' mountpoint='/m' device='/dev/vg/a-b'"));
         return ClusterValidation.of(ClusterFile.parse(document.getBytes(UTF_8))).problems().stream()
                 .filter(Problem::isError).toList();

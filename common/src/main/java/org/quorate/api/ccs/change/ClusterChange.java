@@ -11,6 +11,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.validation.ClusterDeviceChange;
+import org.quorate.config.validation.KernelRules;
 import org.quorate.whatif.Prediction;
 
 /**
@@ -65,6 +66,7 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
                 + "which this update outdates; let it rejoin first, or force the update if it will never start with "
                 + "that file again"));
         dangers.addAll(ClusterDeviceChange.dangers(now, next));
+        dangers.addAll(KernelRules.dangers(now, next));
         var absent = absent(next);
         if (removesNeededDisk()) {
             dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
