@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -131,12 +132,25 @@ public final class ChildProcess {
      * @throws InterruptedException if the caller is interrupted; the child is killed then
      */
     public OptionalInt await(Duration limit) throws InterruptedException {
+        return await(limit, () -> Duration.ZERO);
+    }
+
+    /**
+     * The same with a limit that can move.
+     *
+     * @param extension asked whenever the time is over; the child is killed once that gives no more
+     */
+    public OptionalInt await(Duration limit, Supplier<Duration> extension) throws InterruptedException {
         try {
-            if (exitsWithin(TimeUnit.NANOSECONDS.convert(limit))) {
-                return OptionalInt.of(process.exitValue());
+            var left = limit;
+            while (!exitsWithin(TimeUnit.NANOSECONDS.convert(left))) {
+                left = extension.get();
+                if (!left.isPositive()) {
+                    killAndWait();
+                    return OptionalInt.empty();
+                }
             }
-            killAndWait();
-            return OptionalInt.empty();
+            return OptionalInt.of(process.exitValue());
         } catch (InterruptedException interrupted) {
             kill();
             throw interrupted;

@@ -25,6 +25,7 @@ import org.quorate.margin.report.PeakReports;
 import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.EssentialsGuard;
+import org.quorate.rgmanager.agent.Freezes;
 import org.quorate.rgmanager.check.NodeChecks;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -59,8 +60,7 @@ public final class Rgmanager {
     private final LogSettingsFile logSheet;
     private final AtomicReference<ServicesLoop> loop = new AtomicReference<>();
 
-    private final NodeChecks checks =
-            new NodeChecks((check, passes) -> tell(new ServicesEvent.CheckEnded(check, passes)));
+    private final NodeChecks checks;
     private volatile Optional<LinkWatch> links = Optional.empty();
     private volatile Optional<ReadinessTests> readiness = Optional.empty();
     private volatile boolean closing;
@@ -69,6 +69,8 @@ public final class Rgmanager {
         this.context = context;
         source = new ConfigurationSource(context.paths());
         logSheet = new LogSettingsFile(context.paths());
+        checks = new NodeChecks(Freezes.of(context.paths()),
+                (check, passes) -> tell(new ServicesEvent.CheckEnded(check, passes)));
     }
 
     /** Runs it. */
@@ -105,7 +107,8 @@ public final class Rgmanager {
             guard = Optional.of(new EssentialsGuard(node, EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT),
                     context.paths().runFolder(), last.root()));
             guard.filter(_ -> !last.equals(cluster)).ifPresent(one -> one.use(cluster.root()));
-            var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder(), guard);
+            var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder(), guard,
+                    Freezes.of(context.paths()));
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());

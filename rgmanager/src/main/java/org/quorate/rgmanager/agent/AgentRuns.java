@@ -31,6 +31,8 @@ import org.slf4j.event.Level;
  *
  * <p>A call ends at its time limit even if its processes cannot be killed. {@link Survivors} remembers those, because a
  * {@code mount} among them may still succeed: the resource does not count as stopped until they are gone.
+ *
+ * <p>{@link Freezes} fail no check and no stop. A probe keeps its limit, because starts and commands wait for it.
  */
 public final class AgentRuns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentRuns.class);
@@ -38,6 +40,7 @@ public final class AgentRuns implements AutoCloseable {
     private final Path folder;
     private final OutputFiles output;
     private final Optional<EssentialsGuard> guard;
+    private final Freezes freezes;
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
@@ -55,13 +58,14 @@ public final class AgentRuns implements AutoCloseable {
      * @param logs   where what services say after they were started goes
      */
     public AgentRuns(Path folder, Path logs) {
-        this(folder, logs, Optional.empty());
+        this(folder, logs, Optional.empty(), Freezes.NONE);
     }
 
     /** Creates a runner with a guard, which may answer in place of an agent. */
-    public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard) {
+    public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard, Freezes freezes) {
         this.folder = folder;
         this.guard = guard;
+        this.freezes = freezes;
         output = OutputFiles.in(logs);
     }
 
@@ -147,18 +151,40 @@ public final class AgentRuns implements AutoCloseable {
     private OptionalInt runTimed(ServiceName service, RunAgent run, AgentOutput said)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        var exit = runUnlessStarved(run, said);
-        if (exit.equals(OptionalInt.of(0)) || exit.equals(OptionalInt.of(AgentExit.PROMOTED))) {
-            times.passed(service, run, Duration.ofNanos(System.nanoTime() - began));
+        var exit = runDespiteFreezes(run, said);
+        var took = Duration.ofNanos(System.nanoTime() - began);
+        // The wait for a fencing says nothing about the agent's margin.
+        if ((exit.equals(OptionalInt.of(0)) || exit.equals(OptionalInt.of(AgentExit.PROMOTED)))
+                && (took.toSeconds() == 0 || !freezes.anySince(began))) {
+            times.passed(service, run, took);
         }
         return exit;
     }
 
-    /** A script that cannot fork fails like one whose resource is broken. A check or a stop can safely be repeated. */
+    /** An agent may have time limits of its own, such as for the answer of a server that hangs on frozen files. */
+    private OptionalInt runDespiteFreezes(RunAgent run, AgentOutput said) throws IOException, InterruptedException {
+        for (int excuses = run.isProbe() ? 0 : Freezes.MOST_EXCUSES;; excuses--) {
+            long began = System.nanoTime();
+            var exit = runUnlessStarved(run, said);
+            if (excuses == 0 || !isRepeatableFailure(run, exit) || !freezes.anySince(began)) {
+                return exit;
+            }
+            LOG.info("{}:{} {} has failed while GFS2 or shared LVM was frozen; it is repeated after the thaw",
+                    run.type(), run.name(), run.operation());
+            freezes.awaitThaw();
+        }
+    }
+
+    /** A check or a stop can safely be repeated. */
+    private static boolean isRepeatableFailure(RunAgent run, OptionalInt exit) {
+        return (run.operation().equals("stop") || ActionRule.hasDepths(run.operation()))
+                && exit.orElse(0) != 0 && exit.getAsInt() != AgentExit.PROMOTED;
+    }
+
+    /** A script that cannot fork fails like one whose resource is broken. */
     private OptionalInt runUnlessStarved(RunAgent run, AgentOutput said) throws IOException, InterruptedException {
         var exit = runDespiteSurvivors(run, said);
-        boolean repeatable = run.operation().equals("stop") || ActionRule.hasDepths(run.operation());
-        if (repeatable && exit.orElse(0) != 0 && exit.getAsInt() != AgentExit.PROMOTED) {
+        if (isRepeatableFailure(run, exit)) {
             Shortage.requireSpareProcessesCheaply();
         }
         return exit;
@@ -176,7 +202,7 @@ public final class AgentRuns implements AutoCloseable {
     /** The exit code, as far as it can be believed; empty if the limit passed. */
     private OptionalInt runDespiteSurvivors(RunAgent run, AgentOutput said)
             throws IOException, InterruptedException {
-        var limit = TimeLimit.of(run.timeout());
+        var limit = new TimeLimit(run.timeout(), run.isProbe() ? Freezes.NONE : freezes);
         if (!survivors.awaitRoomFor(run, limit, said::note)) {
             return OptionalInt.empty();
         }
@@ -213,7 +239,7 @@ public final class AgentRuns implements AutoCloseable {
     private OptionalInt await(RunAgent run, ResourceAgentProcess process, TimeLimit limit)
             throws InterruptedException {
         try {
-            return process.await(limit.left());
+            return process.await(limit);
         } finally {
             survivors.add(AgentMark.of(run), process.survivors());
         }

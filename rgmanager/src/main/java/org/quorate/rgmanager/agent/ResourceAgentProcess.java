@@ -93,6 +93,13 @@ public final class ResourceAgentProcess {
      * @throws InterruptedException if the caller is; the agent is killed then
      */
     public OptionalInt await(Duration limit) throws InterruptedException {
-        return child.await(limit.isZero() ? ChronoUnit.FOREVER.getDuration() : limit);
+        return await(TimeLimit.of(limit));
+    }
+
+    /** The same with a limit that may be renewed. */
+    OptionalInt await(TimeLimit limit) throws InterruptedException {
+        var left = limit.left();
+        return child.await(left.isZero() ? ChronoUnit.FOREVER.getDuration() : left,
+                () -> limit.hasPassed() ? Duration.ZERO : limit.left());
     }
 }

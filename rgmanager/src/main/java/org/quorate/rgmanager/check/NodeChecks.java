@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.quorate.config.placement.CheckConfig;
+import org.quorate.rgmanager.agent.Freezes;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Shortage;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeChecks implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChecks.class);
 
+    private final Freezes freezes;
     private final BiConsumer<String, Boolean> verdicts;
     /** The thread of each check in force. Guarded by this. */
     private final Map<CheckConfig, Thread> running = new HashMap<>();
@@ -25,7 +27,8 @@ public final class NodeChecks implements Closeable {
     private boolean closed;
 
     /** {@code verdicts} is told a check's name, and whether it passes now. */
-    public NodeChecks(BiConsumer<String, Boolean> verdicts) {
+    public NodeChecks(Freezes freezes, BiConsumer<String, Boolean> verdicts) {
+        this.freezes = freezes;
         this.verdicts = verdicts;
     }
 
@@ -56,6 +59,11 @@ public final class NodeChecks implements Closeable {
             while (true) {
                 long began = System.nanoTime();
                 var failure = run(check);
+                if (failure.isPresent() && freezes.anySince(began)) {
+                    // The program may have hung on frozen files, which says nothing about this node.
+                    freezes.awaitThaw();
+                    continue;
+                }
                 failures = failure.isEmpty() ? 0 : Math.min(failures + 1, check.tko());
                 boolean passes = failures == 0;
                 if ((passes || failures == check.tko()) && !told.equals(Optional.of(passes))) {

@@ -7,12 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.placement.CheckConfig;
+import org.quorate.rgmanager.agent.Freezes;
+import org.quorate.wire.internal.KernelStatus;
 
 /** Checks as real processes. */
 class NodeChecksTest {
@@ -26,7 +30,7 @@ class NodeChecksTest {
         var runs = folder.resolve("runs");
         // The first run succeeds, the next two fail, one succeeds, and all others fail.
         String program = "echo >> %s; n=$(wc -l < %s); [ $n = 1 ] || [ $n = 4 ]".formatted(runs, runs);
-        try (var checks = new NodeChecks((_, passes) -> verdicts.add(passes))) {
+        try (var checks = new NodeChecks(Freezes.NONE, (_, passes) -> verdicts.add(passes))) {
             checks.use(List.of(new CheckConfig("gateway", program, Duration.ofMillis(400), 3)));
 
             assertThat(verdicts.poll(30, TimeUnit.SECONDS)).isTrue();
@@ -36,9 +40,28 @@ class NodeChecksTest {
     }
 
     @Test
+    void aFailureWhileFilesAreFrozenDoesNotCount() throws Exception {
+        var thawed = folder.resolve("thawed");
+        var looks = new AtomicInteger();
+        var frozen = new KernelStatus("", List.of(new KernelStatus.Lockspace("files", KernelStatus.Role.MEMBER,
+                List.of(), KernelStatus.Wait.FENCING, List.of(), 0)));
+        var freezes = new Freezes(() -> {
+            looks.incrementAndGet();
+            return Optional.of(frozen).filter(_ -> !Files.exists(thawed));
+        });
+        try (var checks = new NodeChecks(freezes, (_, passes) -> verdicts.add(passes))) {
+            checks.use(List.of(new CheckConfig("files", "[ -e " + thawed + " ]", Duration.ofSeconds(20), 1)));
+            await().atMost(Duration.ofSeconds(30)).until(() -> looks.get() > 1 || !verdicts.isEmpty());
+            Files.createFile(thawed);
+
+            assertThat(verdicts.poll(30, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
     void programThatHangsFailsAndIsKilled() throws Exception {
         var pids = folder.resolve("pids");
-        try (var checks = new NodeChecks((_, passes) -> verdicts.add(passes))) {
+        try (var checks = new NodeChecks(Freezes.NONE, (_, passes) -> verdicts.add(passes))) {
             checks.use(List.of(new CheckConfig("slow", "echo $$ >> " + pids + "; exec sleep 600",
                     Duration.ofSeconds(1), 1)));
 
