@@ -11,6 +11,8 @@ case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/mount-shellfuncs"
 . "$here/disk-shellfuncs"
 
+dlmd_log=/var/log/cluster/dlm_controld.log
+
 meta_data() {
     cat <<'XML'
 <?xml version="1.0" encoding="UTF-8"?>
@@ -51,7 +53,8 @@ XML
       <content type="boolean"/>
     </parameter>
     <parameter name="options">
-      <longdesc lang="en">Mount options, see mount(8).</longdesc>
+      <longdesc lang="en">Mount options, see mount(8). GFS2 gets errors=panic unless they have errors= or
+        debug.</longdesc>
       <shortdesc lang="en">Mount options</shortdesc>
       <content type="string"/>
     </parameter>
@@ -120,6 +123,18 @@ check_gfs() {
     return 1
 }
 
+# check_file_locks OPTIONS: after check_superblock. OCFS2 has its own rules for these locks.
+check_file_locks() {
+    [ "$type" != ocfs2 ] && has_option localflocks "$1" || return 0
+    fault="the option localflocks bypasses the cluster's file locks on $device"
+    return 1
+}
+
+# has_option PATTERN OPTIONS
+has_option() {
+    printf '%s\n' "$2" | tr -d '"' | tr -s ', \t' '\n' | grep -qx "$1"
+}
+
 # check_ocfs2: the superblock is block 2, at any block size. Its s_feature_incompat is at byte 224, and bit 8 of that
 # is the feature "local".
 check_ocfs2() {
@@ -161,7 +176,7 @@ check_mounted() {
     while read -r mount_id _ _ _ _ _ rest; do
         [ "$mount_id" != "${occupant_entry%% *}" ] || mounted_options=${rest##* }
     done < /proc/self/mountinfo
-    check_options "${mounted_options:-}" && check_superblock || return 1
+    check_options "${mounted_options:-}" && check_superblock && check_file_locks "${mounted_options:-}" || return 1
     note_checked
 }
 
@@ -177,19 +192,79 @@ refuse() {
 check_needs() {
     needs_device
     needs_program blkid
+    [ "${OCF_RESKEY_fstype:-}" = gfs2 ] || return 0
+    needs_type gfs2
+    ! read_kernel_status || [ -z "$kernel_trouble" ] || lacks "lock manager for GFS2 ($kernel_trouble)"
+}
+
+# await_lock_manager: dlmd sets the kernel's lock manager up after its start, or after the update that brings GFS2.
+await_lock_manager() {
+    waits=0
+    until read_kernel_status; do
+        if [ ! -e "${QUORATE_ROOT:-}/run/cluster/dlmd.pid" ]; then
+            ocf_log err "GFS2 needs dlmd, which does not run; start the cluster with 'quorate start'"
+            return 1
+        elif [ "$waits" -ge 300 ]; then
+            ocf_log err "dlmd has not set up the kernel's lock manager within 60 s; see $dlmd_log, and restart the" \
+                "cluster software if it is older than 0.6.0"
+            return 1
+        fi
+        sleep 0.2
+        waits=$((waits + 1))
+    done
+    [ -n "$kernel_trouble" ] || return 0
+    ocf_log err "GFS2 needs the kernel's lock manager: $kernel_trouble"
+    return 1
+}
+
+# check_lock_table: sets table to CLUSTER:NAME, from the options or from sb_locktable at byte 160 of the superblock.
+# The kernel refuses that of another cluster too, but says why only in its own log.
+check_lock_table() {
+    table=$(printf '%s\n' "${OCF_RESKEY_options:-}" | tr -d '"' | tr , '\n' | sed -n 's/^locktable=//p' | tail -n 1)
+    table=${table:-$(bytes_at $((65536 + 160)) 64)}
+    cluster=$(cat "${QUORATE_ROOT:-}/sys/kernel/config/dlm/cluster/cluster_name" 2> /dev/null) || return 0
+    case $table in "$cluster":?*) return 0 ;; esac
+    name=${table#*:}
+    ocf_log err "$device has the lock table \"$table\", but this cluster is $cluster; if no machine has it mounted," \
+        "run tunegfs2 -o locktable=$cluster:${name:-NAME} $device"
+    return 1
+}
+
+# mount_gfs2: with errors=panic, a node that finds damage fails like any other, and is fenced. The kernel refuses that
+# option beside debug.
+mount_gfs2() {
+    await_lock_manager && check_lock_table || return
+    options=${OCF_RESKEY_options:-}
+    has_option 'errors=.*' "$options" || has_option debug "$options" || options=errors=panic${options:+,$options}
+    if complaint=$(LC_ALL=C mount -t gfs2 -o "$options" "$device" "$mountpoint" 2>&1 < /dev/null); then
+        confirm_mount
+        return
+    fi
+    printf '%s\n' "$complaint" >&2
+    case $complaint in
+        *'unknown filesystem type'*) why="this kernel has no module gfs2; install the package that has it" ;;
+        *'Too many users'*) why="it has no free journal; add one with gfs2_jadd -j 1 on a node that has it mounted" ;;
+        *'File exists'*) why="another file system on this node has the lock table $table; change one with tunegfs2" ;;
+        *) why="dlmd says in $dlmd_log if it lacks quorum, a fencing or TCP port 21065; otherwise see dmesg" ;;
+    esac
+    ocf_log err "cannot mount $device on $mountpoint: $why"
+    return 1
 }
 
 start() {
     device_is_here || return "$OCF_ERR_GENERIC"
     rm -f "$record.checked"
-    check_attributes && check_superblock || refuse || return
+    check_attributes && check_superblock && check_file_locks "${OCF_RESKEY_options:-}" || refuse || return
     # A cluster file system takes care of itself: mounting it at a second place harms nobody.
     free_to_mount shared || return "$OCF_ERR_GENERIC"
     if [ -n "$already" ]; then
         check_mounted || refuse
         return
     fi
-    mount_here "${OCF_RESKEY_fstype:-$type}" "${OCF_RESKEY_options:-}" || return "$OCF_ERR_GENERIC"
+    case ${OCF_RESKEY_fstype:-$type} in
+        gfs2) mount_gfs2 ;;
+        *) mount_here "${OCF_RESKEY_fstype:-$type}" "${OCF_RESKEY_options:-}" ;;
+    esac || return "$OCF_ERR_GENERIC"
     note_checked
 }
 

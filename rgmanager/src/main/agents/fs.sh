@@ -107,13 +107,6 @@ check_needs() {
     ! ocf_is_true "${OCF_RESKEY_force_fsck:-}" || needs_program fsck
 }
 
-# needs_type TYPE: mount(8) needs a driver, its module or a helper. It also takes a list, and a type with a subtype.
-needs_type() {
-    case $1 in auto | *[,.]*) return 0 ;; esac
-    grep -qwF -e "$1" /proc/filesystems || command -v "mount.$1" > /dev/null || modprobe -nq "fs-$1" 2> /dev/null ||
-        lacks "driver for the file system type $1"
-}
-
 start() {
     device_is_here || return "$OCF_ERR_GENERIC"
     free_to_mount || return "$OCF_ERR_GENERIC"

@@ -13,8 +13,8 @@ public final class SystemNames {
             "/usr/lib64", "/usr/share", "/var/lib", "/var/log", "/var/run", "/etc/cluster", "/run/cluster",
             "/var/run/cluster", "/var/lib/cluster", "/var/log/cluster", "/usr/lib/quorate", "/usr/share/cluster");
     /** Without a suffix. luci and the arbiter are absent: no node needs them locally, so they may fail over. */
-    public static final List<String> CLUSTER_UNITS = List.of("ccsd", "cman", "cmand", "dlmd", "fenced", "qdiskd",
-            "rgmanager", "ricci", "quorate", "quorate-rejoin", "quorate-services", "fence_check");
+    public static final List<String> CLUSTER_UNITS = List.of("ccsd", "cman", "cmand", "dlm", "dlmd", "fenced",
+            "qdiskd", "rgmanager", "ricci", "quorate", "quorate-rejoin", "quorate-services", "fence_check");
     /** Without a suffix. */
     public static final List<String> SYSTEM_UNITS = List.of("dbus", "dbus-broker", "udev", "systemd-udevd",
             "systemd-journald", "systemd-logind", "systemd-networkd", "network", "networking", "network-online",

@@ -3,9 +3,12 @@ package org.quorate.rgmanager.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.exclusive.Mounts;
 import org.quorate.rgmanager.agents.Program.Outcome;
+import org.quorate.wire.internal.KernelStatus;
 
 /** The agent clusterfs on real superblocks. Memory is mounted in the place of a cluster file system. */
 @Tag("system")
@@ -86,7 +90,9 @@ class ClusterFsAgentTest {
         disk.rewrite("gfs2");
         attributes.put("options", options);
         var start = agent("start");
-        Mounts.optionWithoutLocks(options).ifPresentOrElse(
+        var refused = Mounts.optionWithoutLocks(options)
+                .or(() -> Optional.of("localflocks").filter(_ -> Mounts.hasLocalFileLocks(options)));
+        refused.ifPresentOrElse(
                 option -> assertThat(start.output()).contains("the option " + option + " bypasses"),
                 () -> assertThat(start.status()).as(start.output()).isZero());
     }
@@ -98,9 +104,91 @@ class ClusterFsAgentTest {
             disk.rewrite(type);
             var start = agent("start");
             assertThat(start.status()).as(start.output()).isZero();
-            assertThat(folder.resolve("calls")).content().contains("mount -t " + type + " " + disk.name());
+            assertThat(folder.resolve("calls")).content().containsPattern("mount -t " + type + " .*" + disk.name());
             assertThat(agent("stop").status()).isZero();
         }
+    }
+
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        gfs2  | ''                   | -o errors=panic
+        gfs2  | noatime,nodebug      | -o errors=panic,noatime,nodebug
+        gfs2  | acl,errors=withdraw  | -o acl,errors=withdraw
+        gfs2  | debug                | -o debug
+        ocfs2 | localflocks          | -o localflocks
+        """)
+    void gfs2PanicsOnErrorsUnlessTheUserChooses(String type, String options, String passed) {
+        disk.rewrite(type);
+        attributes.put("options", options);
+        assertThat(agent("start").status()).isZero();
+        assertThat(folder.resolve("calls")).content().startsWith("mount -t " + type + " " + passed + " /dev/");
+    }
+
+    @Test
+    void waitsUntilALivingDlmdServesTheKernel() throws IOException {
+        disk.rewrite("gfs2");
+        node.sh("cd " + folder + "/run/cluster; cp dlmd.kernel later; sed -i '/^writer/s/$/0/' dlmd.kernel");
+        assertThat(agent("start").output()).contains("GFS2 needs dlmd, which does not run");
+
+        Files.createFile(folder.resolve("run/cluster/dlmd.pid"));
+        node.program("sleep", "");
+        assertThat(agent("start").output()).contains("has not set up the kernel's lock manager within 60 s");
+        assertThat(folder.resolve("calls")).doesNotExist();
+
+        node.program("sleep", "cd " + folder + "/run/cluster; mv later dlmd.kernel\n");
+        assertThat(agent("start").status()).isZero();
+    }
+
+    @Test
+    void tellsWhyDlmdDoesNotServeTheKernel() throws IOException {
+        disk.rewrite("gfs2");
+        attributes.put("fstype", "gfs2");
+        node.program("modprobe", "");
+        assertThat(agent("ready")).isEqualTo(new Outcome(0, ""));
+        node.reportKernel(new KernelStatus("there is no module dlm; install it", List.of()));
+
+        var start = agent("start");
+        assertThat(start.status()).isEqualTo(1);
+        assertThat(start.output()).contains("there is no module dlm; install it").hasLineCount(1);
+        assertThat(agent("ready").output()).startsWith("lacks lock manager for GFS2 (there is no module dlm");
+        assertThat(agent("stop").status()).isZero();
+        disk.rewrite("ocfs2");
+        attributes.remove("fstype");
+        assertThat(agent("start").status()).as("OCFS2 has its own").isZero();
+    }
+
+    @ParameterizedTest(name = "{0} with {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # lock table | options                  | the advice
+          shop:files | ''                       | ''
+          old:files  | ''                       | tunegfs2 -o locktable=shop:files
+          shop2:web  | ''                       | tunegfs2 -o locktable=shop:web
+          ''         | ''                       | tunegfs2 -o locktable=shop:NAME
+          old:files  | acl,locktable=shop:files | ''
+        """)
+    void refusesTheLockTableOfAnotherCluster(String table, String options, String advice) {
+        disk.rewrite("gfs2; put 65696 '" + table + "'");
+        node.sh("cd " + folder + "; mkdir -p sys/kernel/config/dlm/cluster; cd sys/kernel/config/dlm/cluster;"
+                + " echo shop > cluster_name");
+        attributes.put("options", options);
+        var start = agent("start");
+        assertThat(start.status()).as(start.output()).isEqualTo(advice.isEmpty() ? 0 : 1);
+        assertThat(start.output()).contains(advice);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        unknown filesystem type 'gfs2'.                    | has no module gfs2
+        mount(2) system call failed: Too many users.       | gfs2_jadd -j 1
+        mount(2) system call failed: File exists.          | another file system on this node has the lock table
+        mount(2) system call failed: Connection timed out. | dlm_controld.log
+        """)
+    void explainsAMountThatFails(String complaint, String advice) throws IOException {
+        disk.rewrite("gfs2");
+        node.program("mount", "echo \"mount: /data: " + complaint + "\" >&2; exit 32\n");
+        var start = agent("start");
+        assertThat(start.status()).isEqualTo(1);
+        assertThat(start.output()).containsSubsequence(complaint, "<err>", advice);
     }
 
     /** Releases up to 0.3.0 mounted it, and left it mounted on each node that the service had run on. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.wire.internal.KernelStatus;
 
 /** Stops in which a program hangs on dead storage. The agents' seconds pass in milliseconds here. */
 @Tag("system")
@@ -79,6 +81,20 @@ class HungStopTest {
         assertThat(agent("fs", "start", "1")).isZero();
         node.program("sleep", "dd if=" + disk.name() + " of=/dev/null iflag=direct count=1; echo >> " + folder
                 + "/seconds; [ $(wc -l < " + folder + "/seconds) -lt 60 ] || exec /bin/sleep 100\n");
+        node.program("umount", "until [ $(cat " + folder + "/seconds | wc -l) -ge 60 ]; do /bin/sleep 0.01; done\n"
+                + "exec /usr/bin/umount \"$@\"\n");
+        assertThat(agent("fs", "stop", "1")).isZero();
+        assertThat(folder.resolve("reboots")).doesNotExist();
+    }
+
+    /** The unmount takes twice the limit, without any I/O. */
+    @Test
+    void frozenFilesAreNoReasonToReboot() throws IOException {
+        assertThat(agent("fs", "start", "1")).isZero();
+        node.reportKernel(new KernelStatus("", List.of(new KernelStatus.Lockspace("files", KernelStatus.Role.MEMBER,
+                List.of("n1", "n2"), KernelStatus.Wait.FENCING, List.of("n2"), 0))));
+        node.program("sleep", "echo >> " + folder + "/seconds; [ $(wc -l < " + folder + "/seconds) -lt 60 ] ||"
+                + " exec /bin/sleep 100\n");
         node.program("umount", "until [ $(cat " + folder + "/seconds | wc -l) -ge 60 ]; do /bin/sleep 0.01; done\n"
                 + "exec /usr/bin/umount \"$@\"\n");
         assertThat(agent("fs", "stop", "1")).isZero();

@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.rgmanager.agents.Program.Outcome;
+import org.quorate.system.Paths;
+import org.quorate.wire.internal.KernelStatus;
+import org.quorate.wire.internal.KernelStatusFile;
 
 /**
  * A node on a folder, in a network of its own with the addresses 10.9.9.1 and fd09::1, whose service {@code web} has
@@ -63,6 +66,14 @@ final class Installed implements AutoCloseable {
                 case $2 in nfs | gfs | gfs2 | ocfs2) shift $(($# - 2)) ;; *) exec /usr/bin/mount "$@" ;; esac
                 exec /usr/bin/mount -t tmpfs "$(realpath -qe "$1" || echo "$1")" "$2"
                 """);
+        reportKernel(new KernelStatus("", List.of()));
+    }
+
+    /** Stands in for a dlmd that serves the kernel's lock manager. */
+    void reportKernel(KernelStatus status) throws IOException {
+        var paths = new Paths(root);
+        Files.createDirectories(paths.runFolder());
+        KernelStatusFile.write(paths, status);
     }
 
     /** Skips the test where one of these programs is missing. */
