@@ -38,6 +38,7 @@ put "$source/etc/logrotate.d" "$tree/etc/logrotate.d" 644
 put "$source/etc/apparmor.d" "$tree/etc/apparmor.d/abstractions/base.d" 644
 put "$source/etc/needrestart" "$tree/etc/needrestart/conf.d" 644
 put "$source/etc/firewalld" "$tree/usr/lib/firewalld/services" 644
+put "$source/etc/udev" "$tree/usr/lib/udev/rules.d" 644
 put "$source/etc/sysusers.d" "$tree/usr/lib/sysusers.d" 644
 # For cluster.conf and the key, which the administrator makes.
 mkdir -p "$tree/etc/cluster"

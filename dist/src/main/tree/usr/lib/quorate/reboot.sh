@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154
-# What "rejoin" and "reset-timer" share: a line in cmand's log, and the reset of this node. Reads root and tree.
+# What the scripts share that may reboot this node: a line in cmand's log, and the reset. Reads root and tree.
 
 log() {
     stamp=$(date '+%F %T.%N')           # the date of uutils takes no width

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * <p>Its text, in format 1, tells the next manager whether the locks name all that may run: the clean-up of this boot
  * has finished, and the same dlmd has kept the locks since. Up to release 0.5.0 the file was empty.
  *
- * <p>A manager that ends with services left says why in a second file, which the commands that stop a node show.
+ * <p>A manager that ends with services left says why in a second file, which the commands that stop a node show. A
+ * third says that it has left paused services running, so that those commands do not unmount GFS2 under them.
  */
 final class ActiveMark {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveMark.class);
@@ -31,12 +32,14 @@ final class ActiveMark {
 
     private final Path file;
     private final Path reasons;
+    private final Path paused;
     private final String cleaned;
 
     /** The mark of a manager that has just connected to dlmd. */
     ActiveMark(Paths paths) throws IOException {
         file = paths.runFolder().resolve("rgmanager.active");
         reasons = file.resolveSibling("rgmanager.left");
+        paused = file.resolveSibling("rgmanager.paused");
         // Each dlmd makes its socket anew.
         var socket = Files.readAttributes(paths.socket("dlmd"), BasicFileAttributes.class);
         cleaned = "1 cleaned under dlmd " + socket.fileKey() + " " + socket.lastModifiedTime() + "\n";
@@ -52,6 +55,7 @@ final class ActiveMark {
         boolean known = left.document().length > 0 && isCleaned(left);
         Files.deleteIfExists(reasons);
         write(known ? cleaned : CLEANING);
+        Files.deleteIfExists(paused);
         return !known;
     }
 
@@ -85,6 +89,15 @@ final class ActiveMark {
             AtomicFile.write(reasons, lines.stream().map(line -> line + "\n").collect(joining()).getBytes(UTF_8), 0600);
         } catch (IOException failed) {
             LOG.warn("{}: cannot write: {}", reasons, failed.getMessage());
+        }
+    }
+
+    /** Paused services keep running after this manager's end. */
+    void notePaused() {
+        try {
+            AtomicFile.write(paused, new byte[0], MODE);
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write: {}", paused, failed.getMessage());
         }
     }
 

@@ -247,6 +247,9 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.End(boolean inOrder, boolean allStopped, var why, var left) -> {
                 outbox.flush();
                 if (allStopped) {
+                    if (running > 0) {
+                        links.active().notePaused();
+                    }
                     links.active().remove();
                     // Hands-off services are still written down, and must not keep fenced from leaving.
                     links.cman().running(0);

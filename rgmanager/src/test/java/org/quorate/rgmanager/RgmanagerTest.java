@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.rgmanager.OrderClient;
 import org.quorate.api.rgmanager.RgClient;
 import org.quorate.api.rgmanager.RgEvent;
 import org.quorate.api.rgmanager.RgProtocol;
@@ -25,6 +26,7 @@ import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
@@ -171,6 +173,23 @@ class RgmanagerTest {
         daemon = null;
         assertThat(runs()).isFalse();
         assertThat(node.held()).isEmpty();
+        assertThat(paths.runFolder().resolve("rgmanager.paused")).doesNotExist();
+    }
+
+    @Test
+    void marksThatPausedServicesOutliveIt() throws Exception {
+        var mark = paths.runFolder().resolve("rgmanager.paused");
+        start();
+        awaitState(ServiceState.STARTED);
+        assertThat(new OrderClient(paths, "test").give(new ServiceOrder.HandsOff(1)).result())
+                .isEqualTo(ServiceResult.SUCCESS);
+        daemon.close();
+        daemon = null;
+        assertThat(runs()).isTrue();
+        assertThat(mark).exists();
+
+        start();
+        assertThat(mark).doesNotExist();
     }
 
     @Test

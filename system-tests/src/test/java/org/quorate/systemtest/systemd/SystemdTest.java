@@ -39,6 +39,7 @@ import org.quorate.systemtest.kit.Machines;
 @Tag("part-operation")
 class SystemdTest {
     private static final List<String> DAEMONS = List.of("ccsd", "cmand", "dlmd", "fenced", "rgmanager");
+    private static final List<String> AROUND_GFS2 = List.of("dlmd", "dlm", "rgmanager");
     /** The stand-ins for what services need; see the site's {@code /etc/boot}. */
     private static final List<String> NEEDS = List.of("libvirtd", "blk-availability", "multipathd", "iscsid",
             "networking", "san", "vm");
@@ -78,6 +79,7 @@ class SystemdTest {
     void aDaemonStartsWhenTheOneBeforeItIsReady() {
         for (Blade blade : nodes.all()) {
             assertThat(moments(blade, DAEMONS, "ExecMainStart", "ActiveEnter")).as(blade.name()).isSorted();
+            assertThat(moments(blade, AROUND_GFS2, "ExecMainStart", "ActiveEnter")).as(blade.name()).isSorted();
         }
     }
 
@@ -174,6 +176,7 @@ class SystemdTest {
         awaitAllUnitsStopped(owner);
         assertThat(moments(owner, List.of("app", "web"), "ActiveExit", "InactiveEnter")).isSorted();
         assertThat(moments(owner, DAEMONS.reversed(), "ActiveExit", "InactiveEnter")).isSorted();
+        assertThat(moments(owner, AROUND_GFS2.reversed(), "ActiveExit", "InactiveEnter")).isSorted();
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
         assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
         nodes.sh(owner, start);

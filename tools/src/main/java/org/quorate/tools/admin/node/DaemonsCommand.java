@@ -141,7 +141,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 throw new IOException("nothing was stopped. " + String.join(". ", nodes.unreached().values()));
             }
             var effect = Effect.NONE.noting("The cluster software stops on " + String.join(", ", nodes.reached())
-                    + ", until 'quorate start' or the next boot.");
+                    + ", until 'quorate start' or the next boot.").and(KernelStop.of(nodes, status::isHandsOff));
             // The members of a partition without quorum attend to no service.
             if (!nodes.members().isEmpty() && (status.quorum().quorate() || !status.member())) {
                 effect = effect.and(new NodeEffects(paths, targets.config(), options.steps())

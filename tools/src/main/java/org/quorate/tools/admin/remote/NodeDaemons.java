@@ -2,6 +2,7 @@ package org.quorate.tools.admin.remote;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Starts and stops the daemons of nodes, by systemd or else by the init scripts. */
@@ -52,12 +53,15 @@ public record NodeDaemons(NodeSteps steps) {
             """;
     private static final String STOP_SERVICES =
             "if [ -d /run/systemd/system ]; then systemctl stop rgmanager; else /etc/init.d/rgmanager stop; fi";
+    /** The answer of {@link #SERVICES_LEFT} on a node that has no services, but still GFS2 or shared LVM. */
+    private static final String KERNEL = "kernel";
     /** rgmanager also ends in order if a service has failed to stop. Release 0.5.0 lacks the file. */
     private static final String SERVICES_LEFT = """
             [ -r /usr/lib/quorate/quorate-functions ] || exit 0
             . /usr/lib/quorate/quorate-functions
-            services_left || :
+            services_left || ! grep -qs ^kernel: /run/cluster/dlmd.lockspaces || echo kernel
             """;
+    private static final String RELEASE = "sh /usr/lib/quorate/kernel-lockspaces stop";
     /** systemctl succeeds even if a daemon has refused to stop, and the scripts even if cmand has aborted. */
     private static final String STOP = """
             set -e
@@ -119,16 +123,24 @@ public record NodeDaemons(NodeSteps steps) {
         stopOthers(nodes);
     }
 
-    /** Stops rgmanager, and with it the services. Fails if one may still run. */
+    /**
+     * Stops rgmanager, and with it the services. Fails if one may still run. Then it unmounts GFS2 and stops shared
+     * LVM, which needs quorum, and so must be over on all of these nodes before one of them leaves.
+     */
     public void stopManagers(List<String> nodes) throws IOException {
         steps.change("Stopping rgmanager", nodes, STOP_SERVICES, "");
         var results = steps.runOn(nodes, SERVICES_LEFT, "");
         steps.require(NodeSteps.failures(results, _ -> ""));
-        var left = results.stream().flatMap(one -> one.getValue().out().lines().map(line -> one.getKey() + ": " + line))
-                .toList();
+        var left = results.stream().flatMap(one -> one.getValue().out().lines().filter(line -> !line.equals(KERNEL))
+                .map(line -> one.getKey() + ": " + line)).toList();
         if (!left.isEmpty()) {
             throw new IOException("services may still run, so only rgmanager has stopped; 'quorate start "
                     + String.join(" ", nodes) + "' starts it again. " + String.join(". ", left));
+        }
+        var locking = results.stream().filter(one -> one.getValue().out().lines().anyMatch(KERNEL::equals))
+                .map(Map.Entry::getKey).toList();
+        if (!locking.isEmpty()) {
+            steps.change("Unmounting GFS2 and stopping shared LVM", locking, RELEASE, "");
         }
     }
 

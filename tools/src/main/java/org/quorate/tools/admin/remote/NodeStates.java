@@ -12,20 +12,24 @@ import org.quorate.health.ClusterStatus;
  *
  * @param members   those of the reached nodes on which cmand runs
  * @param managing  those on which rgmanager runs
+ * @param locking   those that have GFS2 or shared LVM in use; none if that is not known
+ * @param frozen    those of them on which that waits for quorum or for a fencing
  * @param unreached the others, each with the reason
  */
-public record NodeStates(List<String> reached, List<String> members, List<String> managing,
-        SortedMap<String, String> unreached) {
+public record NodeStates(List<String> reached, List<String> members, List<String> managing, List<String> locking,
+        List<String> frozen, SortedMap<String, String> unreached) {
     private static final String PROBE = """
             ! cman_tool status >/dev/null 2>&1 || echo member
             ! [ -S /run/cluster/rgmanager.sock ] || echo managing
+            ! grep -qs ^kernel: /run/cluster/dlmd.lockspaces || echo locking
+            ! grep -Eqs '^lockspace [^ ]+ (MEMBER|LEAVING) (QUORUM|FENCING) ' /run/cluster/dlmd.kernel || echo frozen
             """;
 
     /** These nodes as the cluster sees them. */
     public static NodeStates of(List<String> nodes, ClusterStatus status) {
         return new NodeStates(nodes, nodes.stream().filter(status::has).toList(), status.nodes().stream()
                 .filter(ClusterStatus.Node::rgmanager).map(ClusterStatus.Node::name).filter(nodes::contains).toList(),
-                new TreeMap<>());
+                List.of(), List.of(), new TreeMap<>());
     }
 
     /** Looks at these nodes. */
@@ -38,6 +42,7 @@ public record NodeStates(List<String> reached, List<String> members, List<String
                 .filter(result -> result.getValue().out().lines().anyMatch(word::equals))
                 .map(Map.Entry::getKey).toList();
         return new NodeStates(nodes.stream().filter(node -> !unreached.containsKey(node)).toList(),
-                saying.apply("member"), saying.apply("managing"), unreached);
+                saying.apply("member"), saying.apply("managing"), saying.apply("locking"), saying.apply("frozen"),
+                unreached);
     }
 }
