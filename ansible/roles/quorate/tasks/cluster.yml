@@ -25,6 +25,16 @@
     - name: Apply cluster.conf
       ansible.builtin.import_tasks: apply.yml
 
+    # GFS2 and shared LVM need one more port. A mount that has failed for lack of it is tried again.
+    - name: Open the firewall of the running nodes for the kernel's locks
+      ansible.builtin.include_tasks: relay.yml
+      vars:
+        _quorate_arguments: "{{ ['open-firewall'] + _quorate_running | map('extract', _quorate_name_of) | list }}"
+      when:
+        - quorate_open_firewall | bool and not _quorate_checking
+        - _quorate_running | length > 0 and _quorate_applied is changed
+        - _quorate_config is search('<clusterfs|<dlm[^>]*kernel')
+
     - name: Open the firewall of the new nodes
       ansible.builtin.import_tasks: firewall.yml
       when: _quorate_running | length > 0 and _quorate_new | length > 0

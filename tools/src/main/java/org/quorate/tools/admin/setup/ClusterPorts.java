@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 
 /** The ports between the nodes, each in the form {@code 5405/udp}. */
 final class ClusterPorts {
@@ -21,6 +22,8 @@ final class ClusterPorts {
     }
 
     static List<String> all(ClusterConfig config) {
-        return Stream.concat(needed(config).stream(), Stream.of(CcsProtocol.DISCOVERY_PORT + "/udp")).toList();
+        var kernel = KernelLocking.of(config).wanted() ? List.of(KernelLocking.PORT + "/tcp") : List.<String>of();
+        return Stream.of(needed(config), List.of(CcsProtocol.DISCOVERY_PORT + "/udp"), kernel).flatMap(List::stream)
+                .toList();
     }
 }
