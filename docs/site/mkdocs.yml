@@ -58,6 +58,7 @@ nav:
       - recipes/postgresql-lvm.md
       - recipes/nfs.md
       - recipes/drbd.md
+      - recipes/gfs2.md
   - Reference:
       - commands.md
       - man/quorate.md

@@ -15,10 +15,16 @@ import org.quorate.systemtest.kit.Page;
 class ExamplesTest {
     @ParameterizedTest
     @ValueSource(strings = {"nginx", "haproxy", "mariadb", "tomcat", "cloud", "virtual-machine", "postgresql-lvm",
-            "nfs", "drbd"})
+            "nfs", "drbd", "gfs2"})
     void servicesAreValid(String recipe) throws IOException {
         assertValid(Page.of("fencing.md").block("xml"), 3,
                 "<rm>" + Page.of("recipes/" + recipe + ".md").block("xml") + "</rm>");
+    }
+
+    @Test
+    void sharedLvmIsValid() throws IOException {
+        var blocks = Page.of("recipes/gfs2.md").blocks("xml");
+        assertValid(Page.of("fencing.md").block("xml"), 3, blocks.get(1) + "<rm>" + blocks.get(2) + "</rm>");
     }
 
     @Test
