@@ -22,7 +22,7 @@ abstract class Gfs2Cases {
     private static final String SERVICES = """
             <rm stop_failure="fence" status_poll_interval="2">
               <service name="files" instances="all">
-                <clusterfs name="files" device="/dev/vda" mountpoint="/srv/files" fstype="gfs2" %s>
+                <clusterfs name="files" device="/dev/shared" mountpoint="/srv/files" fstype="gfs2" %s>
                   <action name="status" depth="20" interval="4" timeout="15"/>
                   <script name="writer" file="/etc/init.d/writer"/>
                 </clusterfs>

@@ -39,6 +39,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
     private static final String WITHDRAW =
             "setsid -f sh -c 'echo 1 > /sys/fs/gfs2/shop:files/withdraw' > /dev/null 2>&1";
     private static final String START_LVMLOCKD = """
+            sh /usr/lib/quorate/kernel-lockspaces start
             touch /etc/lvmlockd.enabled
             setsid -f lvmlockd --foreground > /var/log/lvmlockd.log 2>&1
             until machine run test -S /run/lvm/lvmlockd.socket; do sleep 0.2; done""";
@@ -63,7 +64,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
         boot();
         cluster.holdFencing();
 
-        cluster.sh(three, "setsid -f reboot > /dev/null 2>&1");
+        three.run("reboot");
 
         cluster.await("the reboot", () -> cluster.boots(three) == 2);
         cluster.judge();
@@ -87,10 +88,10 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.sh(three, "/etc/init.d/rgmanager stop; " + BLOCK_PORT);
         Instant began = Instant.now();
 
-        var mount = three.run(Gfs2Cluster.PATIENCE, "mount", "-t", "gfs2", "/dev/vda", "/srv/files");
+        var mount = three.run(Gfs2Cluster.PATIENCE, "mount", "-t", "gfs2", "/dev/shared", "/srv/files");
 
         assertThat(mount.status()).as(mount.toString()).isEqualTo(32);
-        assertThat(cluster.text(three, "var/log/cluster/dlm_controld.log")).containsPattern("(?i)(error|warn).*21065");
+        assertThat(cluster.text(three, "var/log/cluster/dlm_controld.log")).contains("TCP port 21065 is blocked");
         // The token timeout is the shortest freeze that a failure causes.
         for (Instant at = began; at.isBefore(Instant.now()); at = at.plusSeconds(5)) {
             assertThat(cluster.awaitWriting(List.of(one, two), at)).isLessThan(Duration.ofSeconds(10));
@@ -124,7 +125,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
     void aWithdrawIsAPanicByDefault() throws Exception {
         boot();
 
-        cluster.sh(three, WITHDRAW);
+        three.run("sh", "-c", WITHDRAW);
 
         awaitRecoveryFrom(three);
         three.powerOn();
@@ -136,9 +137,9 @@ class Gfs2FaultsTest extends Gfs2Cases {
     void aWithdrawWithoutAPanicLosesNoRecord() throws Exception {
         boot("force_unmount='1' options='errors=withdraw'");
 
-        // The second write is that of the udev rule of gfs2-utils.
         cluster.sh(three, WITHDRAW);
         cluster.await("the withdraw", () -> cluster.text(three, "var/log/kernel.log").contains("about to withdraw"));
+        // The udev rule of gfs2-utils gives this answer. A kernel that does not wait for it may have removed the file.
         three.run("sh", "-c", "echo 1 > /sys/fs/gfs2/shop:files/lock_module/withdraw");
 
         cluster.await("a new writer", () -> cluster.text(three, "var/log/writers").lines().count() > 1);
@@ -237,11 +238,12 @@ class Gfs2FaultsTest extends Gfs2Cases {
         var recipe = Page.of("recipes/gfs2.md");
         build("<rm/>", "lvm", "lvmlockd", "lvmlockctl", "dmsetup", "mkfs.gfs2");
         cluster.nodes().forEach(Blade::powerOn);
-        cluster.await("a cluster", () -> one.run("quorate", "check").success());
+        cluster.await("three rgmanagers", () -> one.run("clustat", "-x").out().lines()
+                .filter(line -> line.contains(" rgmanager=\"1\"")).count() == 3);
 
         edit(1, "<rm/>", block(recipe, "<dlm ") + "<rm/>");
         for (Page.Command command : recipe.section("Shared LVM")) {
-            String line = command.line().replace("/dev/mapper/mpatha", "/dev/vda").replace("100G", "200M")
+            String line = command.line().replace("/dev/mapper/mpatha", "/dev/shared").replace("100G", "200M")
                     .replace("systemctl enable --now lvmlockd", START_LVMLOCKD);
             (command.where().equals("node") ? cluster.nodes() : List.of(cluster.node(command.node())))
                     .forEach(node -> cluster.sh(node, line));
