@@ -98,8 +98,9 @@ class ExclusiveRulesTest {
         String document = """
                 <cluster name='c' config_version='1'><clusternodes><clusternode name='n1' nodeid='1'/>
                 <clusternode name='n2' nodeid='2'/><clusternode name='n3' nodeid='3'/></clusternodes><rm>%s</rm>
-                <fence_daemon watchdog='/dev/watchdog'/></cluster>""".formatted(rm.replace("<O=", "<ocf name='o' provider='heartbeat' type=")
-                .replace("MOUNT", "name='m' mountpoint='/m' device='/dev/vg/a-b'"));
+                <fence_daemon watchdog='/dev/watchdog'/></cluster>"""
+                .formatted(rm.replace("<O=", "<ocf name='o' provider='heartbeat' type=")
+                        .replace("MOUNT", "name='m' mountpoint='/m' device='/dev/vg/a-b'"));
         return ClusterValidation.of(ClusterFile.parse(document.getBytes(UTF_8))).problems().stream()
                 .filter(Problem::isError).toList();
     }
