@@ -119,6 +119,14 @@ class RangeLocksTest {
     }
 
     @Test
+    void aKilledWaiterEndsIfAnotherThreadGetsALockBetweenTheCloses() {
+        waitBehindNode3WithARange();
+        nodes.begin(2, write(30, 30));
+        assertThat(nodes.ask(2, close())).containsExactly(answered(2, write(30, 30), 0));
+        assertThat(nodes.ask(2, close())).containsExactly(answered(2, waitFor(0, 9), -EINTR));
+    }
+
+    @Test
     void aKilledWaiterEndsIfAnotherThreadHasJustUnlockedTheLastRange() {
         waitBehindNode3WithARange();
         nodes.ask(2, close());
