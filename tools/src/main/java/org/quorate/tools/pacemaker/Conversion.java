@@ -14,6 +14,7 @@ import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Constraint;
 import org.quorate.tools.pacemaker.cib.Constraints;
 import org.quorate.tools.pacemaker.cib.Corosync;
+import org.quorate.tools.pacemaker.cib.Resource;
 import org.quorate.tools.pacemaker.cib.Resources;
 import org.quorate.tools.pacemaker.cib.Unreadable;
 import org.quorate.tools.pacemaker.cluster.ClusterSections;
@@ -24,10 +25,11 @@ import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Origin;
 import org.quorate.tools.pacemaker.output.Printout;
 import org.quorate.tools.pacemaker.output.Tag;
+import org.quorate.tools.pacemaker.resource.KernelLocks;
 import org.quorate.tools.pacemaker.service.ServiceSection;
 
 /** A valid cluster.conf for a CIB, the notes on how the two differ, and the means to predict its failovers. */
-record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
+record Conversion(Printout printout, List<Note> notes, Failovers failovers, KernelLocks kernelLocks) {
     /** Leaving a resource out can show the next error, as with three resources that must not share a value. */
     private static final int MOST_ROUNDS = 8;
 
@@ -46,8 +48,8 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
                 return conversion;
             }
             int known = refused.size();
-            errors.forEach(error -> conversion.printout().origin(error.at().line())
-                    .ifPresent(origin -> refused.putIfAbsent(origin, "the validator refuses it: " + reason(error))));
+            errors.forEach(error -> conversion.causesOf(error)
+                    .forEach(origin -> refused.putIfAbsent(origin, "the validator refuses it: " + reason(error))));
             if (refused.size() == known || round == MOST_ROUNDS) {
                 throw new Unreadable(Origin.Input.CIB, 0, "the result would not be a valid cluster.conf: "
                         + reason(errors.getFirst()));
@@ -63,7 +65,10 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
         var resources = new Resources(cib, nodes.all().size(), nodes.pingHosts(), notes.about(ServiceSection.class));
         List<Constraint> constraints = Constraints.read(cib, resources, notes.about(ServiceSection.class));
         var sections = new ClusterSections(cib, corosync, nodes, fenceAgents::metadataIfInstalled, notes);
-        Tag cluster = sections.tag(resources.all(), constraints, refused);
+        var kernelLocks = KernelLocks.of(resources.all(), refused);
+        Tag cluster = sections.tag(resources.all(), constraints, refused, kernelLocks.isUsed());
+        kernelLocks.tag().ifPresent(cluster::add);
+        kernelLocks.warn(notes);
         var services = new ServiceSection(cib, nodes, notes).convert(resources.all(), constraints, refused);
         cluster.add(services.rm());
         cib.reportUnread(notes);
@@ -72,7 +77,13 @@ record Conversion(Printout printout, List<Note> notes, Failovers failovers) {
                 + "Read the comments, and run ccs_config_validate on each node.");
         notes.explainRest(cluster);
         return new Conversion(new Printout(cluster), all, new Failovers(nodes.all().stream().map(Node::name).toList(),
-                sections.ranWithoutMajority(), services.expectation()));
+                sections.ranWithoutMajority(), services.expectation()), kernelLocks);
+    }
+
+    /** The resources without which an error would not arise. A cluster may be unfit for the kernel's locks at all. */
+    private List<Origin> causesOf(Problem error) {
+        return printout.origin(error.at().line()).map(List::of).orElseGet(() -> error.code().startsWith("kernel-")
+                ? kernelLocks.users().stream().map(Resource::origin).toList() : List.of());
     }
 
     private static List<Problem> errors(Printout printout, OcfFolder agents) {

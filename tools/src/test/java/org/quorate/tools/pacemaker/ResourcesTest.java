@@ -141,7 +141,7 @@ class ResourcesTest {
 
     static Stream<String> unsupported() {
         return Stream.of("<bundle id='x'>" + app("inner") + "</bundle>",
-                primitive("x", "ocf:pacemaker:remote"), primitive("x", "ocf:pacemaker:controld"),
+                primitive("x", "ocf:pacemaker:remote"), primitive("x", "ocf:pacemaker:o2cb"),
                 primitive("x", "ocf:pacemaker:ClusterMon"), primitive("x", "upstart:job"), primitive("x", "ocf:..:sh"),
                 promotable("x", meta("globally-unique=true|clone-node-max=2"), app("inner")),
                 cloned("x", meta("clone-node-max=2"), primitive("a", "ocf:heartbeat:IPaddr2", parameters("ip=1.1"))),

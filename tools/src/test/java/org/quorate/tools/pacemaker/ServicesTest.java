@@ -331,8 +331,8 @@ class ServicesTest {
 
     @Test
     void whatNeedsALeftOutResourceDoesNotStartByItself() {
-        String gfs = primitive("fs", "ocf:heartbeat:Filesystem", parameters("fstype=gfs2"));
-        var result = CibText.of(cloned("c", group("g", gfs, app("a"))), app("b"), app("free"))
+        String ocfs = primitive("fs", "ocf:heartbeat:Filesystem", parameters("fstype=ocfs2"));
+        var result = CibText.of(cloned("c", group("g", ocfs, app("a"))), app("b"), app("free"))
                 .constraints(order("c", "b")).imported();
         assertThat(result.services()).containsExactly("c instances=all autostart=0 (a)",
                 "b depend=service:c autostart=0 (b)", "free (free)");

@@ -58,8 +58,10 @@ public final class ClusterSections {
      * The {@code cluster} element.
      *
      * @param refused the resources that the validator does not accept, with its reasons
+     * @param oneLink whether the nodes must not have a second link
      */
-    public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
+    public Tag tag(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused,
+            boolean oneLink) {
         var devices = new FenceDevices(cib, nodes, resources, refused, notes);
         var fencing = new Fencing(cib, nodes.all(), devices, constraints, notes);
         boolean sbd = List.of(devices.hadSbd(), options.is("have-watchdog", false), hasWatchdogTimeout())
@@ -92,7 +94,7 @@ public final class ClusterSections {
             notes.about(Fencing.SUBJECT).approximated(cib.property("stonith-enabled"), "fencing cannot be switched"
                     + " off: a node that fails, or cannot stop a service, is fenced before its services move");
         }
-        cluster.add(nodes.tag(fencing, quorumd, Utilization.places(resources)));
+        cluster.add(nodes.tag(fencing, quorumd, oneLink, Utilization.places(resources)));
         cluster.addUnlessEmpty(notes.about(Fencing.SUBJECT).explain(devices.tag(limits)));
         otherOptions();
         otherSection("alerts", "nobody is told of failures, because alert agents expect Pacemaker's variables; use"

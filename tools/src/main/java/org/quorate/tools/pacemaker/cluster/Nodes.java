@@ -110,15 +110,19 @@ public final class Nodes {
         return List.copyOf(pingHosts);
     }
 
-    /** Each node gets the places as capacity, besides its own. */
-    Tag tag(Fencing fencing, boolean quorumd, Map<String, Long> places) {
+    /**
+     * Each node gets the places as capacity, besides its own.
+     *
+     * @param oneLink whether the kernel's lock manager is used, which rules out a second link
+     */
+    Tag tag(Fencing fencing, boolean quorumd, boolean oneLink, Map<String, Long> places) {
         var tag = new Tag("clusternodes");
         List<Long> ids = ids(quorumd ? HIGHEST_ID_WITH_QUORUMD : Integer.MAX_VALUE);
         for (int i = 0; i < all.size(); i++) {
             Node node = all.get(i);
             var element = new Tag("clusternode").set("name", node.name()).set("nodeid", ids.get(i));
             Notes own = notes.about(node.origin());
-            links(node, element, own);
+            links(node, element, oneLink, own);
             attributes(node, element, own, places);
             fencing.addTo(node, element);
             tag.add(own.explain(element));
@@ -135,16 +139,21 @@ public final class Nodes {
                 : IntStream.rangeClosed(1, all.size()).asLongStream().boxed().toList();
     }
 
-    private void links(Node node, Tag element, Notes own) {
+    private void links(Node node, Tag element, boolean oneLink, Notes own) {
         if (votes(node) != 1) {
             element.set("votes", votes(node));
         }
         node.corosync().get("ring0_addr").filter(address -> !address.equalsIgnoreCase(node.name()))
                 .ifPresent(address -> own.approximated(node.origin(), "a node is reached by its name; make that"
                         + " resolve to " + address + " on all nodes"));
-        node.corosync().get("ring1_addr")
-                .filter(address -> !address.isEmpty() && !address.equalsIgnoreCase(node.name()))
-                .ifPresent(address -> element.add(new Tag("altname").set("name", address)));
+        var second = node.corosync().get("ring1_addr")
+                .filter(address -> !address.isEmpty() && !address.equalsIgnoreCase(node.name()));
+        if (second.isPresent() && oneLink) {
+            own.ignored(node.origin(), "its second link is not used, because GFS2 and shared LVM need a single one;"
+                    + " bond the interfaces instead");
+        } else {
+            second.ifPresent(address -> element.add(new Tag("altname").set("name", address)));
+        }
         List<String> others = node.corosync().namesBesides(CONVERTED);
         if (!others.isEmpty()) {
             own.ignored(node.origin(), "no counterpart for " + String.join(", ", others) + " of " + fileKind);

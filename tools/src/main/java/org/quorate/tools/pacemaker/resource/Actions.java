@@ -148,7 +148,12 @@ public final class Actions {
     void addTo(Tag element) {
         timeouts.forEach((name, seconds) -> element.add(new Tag("action").set("name", name)
                 .set("timeout", seconds + "s")));
-        String name = resource.agent().standard().equals("ocf") && !vm ? "monitor" : "status";
+        if (ClusterFileSystem.isOne(resource)) {
+            addByDepth(element);
+            return;
+        }
+        String name = KernelLocks.isDaemon(resource) || resource.agent().standard().equals("ocf") && !vm ? "monitor"
+                : "status";
         if (!monitors.containsKey(0) && (vm || resource.isPromotable())) {
             notes.approximated(resource.origin(), "it gets the agent's usual check, which roles and migration rely on");
         } else if (!monitors.containsKey(0)) {
@@ -156,6 +161,13 @@ public final class Actions {
             element.add(new Tag("action").set("name", name).set("interval", 0));
         }
         monitors.forEach((depth, ops) -> element.add(check(name, depth, ops)));
+    }
+
+    /** An action without a depth would apply to all of the agent's checks, of which the deepest writes a file. */
+    private void addByDepth(Tag element) {
+        monitors.forEach((depth, ops) -> element.add(check("status", depth, ops).set("depth", depth)));
+        ClusterFileSystem.DEPTHS.stream().filter(depth -> !monitors.containsKey(depth)).forEach(depth ->
+                element.add(new Tag("action").set("name", "status").set("interval", 0).set("depth", depth)));
     }
 
     private Tag check(String name, int depth, List<Operation> ops) {

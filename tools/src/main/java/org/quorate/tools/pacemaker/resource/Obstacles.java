@@ -12,9 +12,9 @@ import org.quorate.tools.pacemaker.cib.Values;
 /** The reasons for which a resource cannot run under rgmanager, as far as the validator does not know them. */
 public final class Obstacles {
     private static final Set<String> STANDARDS = Set.of("ocf", "lsb", "systemd", "service");
-    private static final Set<String> CLUSTER_FILE_SYSTEMS = Set.of("gfs", "gfs2", "ocfs2");
-    private static final Set<String> KERNEL_LOCK_USERS = Set.of("controld", "dlm", "dlm_controld", "o2cb", "ocfs2",
-            "gfs2", "clvm", "clvmd", "cmirrord", "lvmlockd", "cman");
+    private static final Set<String> OTHER_FILE_SYSTEMS = Set.of("gfs", "ocfs2");
+    private static final Set<String> OTHER_LOCK_USERS = Set.of("o2cb", "ocfs2", "gfs2", "clvm", "clvmd", "cmirrord",
+            "cman");
 
     private Obstacles() {}
 
@@ -45,8 +45,9 @@ public final class Obstacles {
                 && OcfName.of(Optional.of(agent.provider()), Optional.of(agent.type())).isEmpty()) {
             return agent + " is not an OCF agent, systemd unit or init script";
         }
-        if (usesKernelLocks(agent, parameters)) {
-            return "cluster file systems and shared LVM need the kernel's lock manager, which is not supported";
+        if (needsCorosync(agent, parameters)) {
+            return "of the shared storage that needs cluster locks, only GFS2 as a Filesystem and LVM with lvmlockd"
+                    + " are supported";
         }
         if (agent.isOcf("remote")) {
             return "there are no remote nodes; make the machine a full member";
@@ -64,11 +65,10 @@ public final class Obstacles {
                 .findFirst().map(name -> "a parameter cannot be called " + name).orElse(null);
     }
 
-    private static boolean usesKernelLocks(Agent agent, Values parameters) {
-        return KERNEL_LOCK_USERS.contains(agent.type().replaceFirst("\\.service$", ""))
-                || agent.isOcf("Filesystem") && CLUSTER_FILE_SYSTEMS.contains(parameters.word("fstype", ""))
-                || agent.isOcf("LVM-activate")
-                        && Set.of("lvmlockd", "clvmd").contains(parameters.word("vg_access_mode", ""));
+    private static boolean needsCorosync(Agent agent, Values parameters) {
+        return OTHER_LOCK_USERS.contains(agent.type().replaceFirst("\\.service$", ""))
+                || agent.isOcf("Filesystem") && OTHER_FILE_SYSTEMS.contains(parameters.word("fstype", ""))
+                || agent.isOcf("LVM-activate") && parameters.word("vg_access_mode", "").equals("clvmd");
     }
 
     /** rgmanager reads {@code ref} and the names with two underscores itself. */

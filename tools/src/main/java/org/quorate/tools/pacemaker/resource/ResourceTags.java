@@ -9,7 +9,7 @@ import org.quorate.tools.pacemaker.output.Names;
 import org.quorate.tools.pacemaker.output.Notes;
 import org.quorate.tools.pacemaker.output.Tag;
 
-/** Writes primitives as {@code ocf}, {@code systemd}, {@code script} and {@code vm} elements with unique names. */
+/** Writes primitives as elements with unique names: {@code ocf}, {@code systemd}, {@code vm} and so on. */
 public final class ResourceTags {
     private static final int LONGEST_NAME = 200;
     /** With {@code vm:} before it, 63 bytes. */
@@ -29,6 +29,8 @@ public final class ResourceTags {
     /** The element with its actions. Alone means that it is a VM that forms no service with other resources. */
     public static Tag tag(Resource primitive, String name, boolean alone, Actions actions, Notes notes) {
         Tag tag = VirtualMachine.isOne(primitive) ? VirtualMachine.tag(primitive, name, alone, notes)
+                : ClusterFileSystem.isOne(primitive) ? ClusterFileSystem.tag(primitive, name, notes)
+                : KernelLocks.isDaemon(primitive) ? placeholder(primitive, name, notes)
                 : primitive.agent().standard().equals("ocf") ? ocf(primitive, name, notes)
                 : ofSystem(primitive, name, notes);
         if (primitive.agent().isOcf("drbd")) {
@@ -38,6 +40,13 @@ public final class ResourceTags {
         actions.addTo(tag);
         primitive.element().attribute("description").ifPresent(tag::comment);
         return tag.from(primitive.origin());
+    }
+
+    private static Tag placeholder(Resource daemon, String name, Notes notes) {
+        daemon.parameters().all();
+        notes.approximated(daemon.origin(), KernelLocks.successor(daemon) + "; a Dummy takes its place, because the"
+                + " constraints or options of the lock daemons also restrict what follows them");
+        return new Tag("ocf").set("name", name).set("provider", "heartbeat").set("type", "Dummy");
     }
 
     private static Tag ocf(Resource primitive, String name, Notes notes) {

@@ -60,7 +60,7 @@ final class Locations {
         members.all().forEach(member -> member.uninvited = isOptIn(cib) && !named.contains(member.resource.top()));
     }
 
-    private static boolean isOptIn(Cib cib) {
+    static boolean isOptIn(Cib cib) {
         return !cib.properties().is("symmetric-cluster", true);
     }
 

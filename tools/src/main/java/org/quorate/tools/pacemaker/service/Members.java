@@ -16,6 +16,7 @@ import org.quorate.tools.pacemaker.output.Origin;
 import org.quorate.tools.pacemaker.output.Tag;
 import org.quorate.tools.pacemaker.resource.Actions;
 import org.quorate.tools.pacemaker.resource.Check;
+import org.quorate.tools.pacemaker.resource.KernelLocks;
 import org.quorate.tools.pacemaker.resource.Notification;
 import org.quorate.tools.pacemaker.resource.Obstacles;
 import org.quorate.tools.pacemaker.resource.Options;
@@ -26,6 +27,7 @@ final class Members {
     private final Map<Origin, String> refused;
     private final Notes notes;
     private final Values operationDefaults;
+    private final boolean lockDaemonsVanish;
     private final ResourceTags tags = new ResourceTags();
     private final List<Member> all = new ArrayList<>();
     private final Map<Resource, List<Member>> within = new HashMap<>();
@@ -36,7 +38,9 @@ final class Members {
     private final Set<String> unsetAttributes = new HashSet<>();
     private final List<Tag> notifications = new ArrayList<>();
 
-    Members(Cib cib, List<Resource> resources, Map<Origin, String> refused, Notes notes) {
+    Members(Cib cib, List<Resource> resources, Map<Origin, String> refused, LockDaemonClones lockDaemons,
+            Notes notes) {
+        this.lockDaemonsVanish = lockDaemons.canVanish(resources);
         this.refused = refused;
         this.notes = notes;
         this.operationDefaults = cib.defaults("op_defaults")
@@ -77,8 +81,21 @@ final class Members {
         } else {
             primitive.lineage().toList().reversed().stream().filter(one -> Obstacles.of(one).isPresent()).findFirst()
                     .ifPresentOrElse(cause -> leaveOut(primitive, cause, Obstacles.of(cause).orElseThrow()),
-                            () -> add(primitive));
+                            () -> addUnlessReplaced(primitive));
         }
+    }
+
+    private void addUnlessReplaced(Resource primitive) {
+        if (!lockDaemonsVanish || !KernelLocks.isDaemon(primitive)) {
+            add(primitive);
+            return;
+        }
+        notes.approximated(primitive.origin(), KernelLocks.successor(primitive));
+        primitive.element().reported();
+        primitive.lineage().skip(1).filter(LockDaemonClones::hasOnlyDaemons).forEach(one -> {
+            notes.ignored(one.origin(), "it has only lock daemons, which need no service");
+            one.element().reported();
+        });
     }
 
     private void add(Resource primitive) {
@@ -138,6 +155,8 @@ final class Members {
     void dropConstraint(Origin constraint, boolean mandatory, Resource resource) {
         if (isIncomplete(resource)) {
             notes.dropped(constraint, mandatory, resource.id() + " is left out");
+        } else if (LockDaemonClones.hasOnlyDaemons(resource)) {
+            notes.ignored(constraint, "the lock daemons run on every node before any service");
         } else {
             notes.ignored(constraint, resource.id() + " is not a service that runs on a node");
         }

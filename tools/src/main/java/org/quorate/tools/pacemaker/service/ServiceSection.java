@@ -40,7 +40,8 @@ public final class ServiceSection {
      * @param refused the resources that the validator does not accept, with its reasons
      */
     public Converted convert(List<Resource> resources, List<Constraint> constraints, Map<Origin, String> refused) {
-        var members = new Members(cib, resources, refused, notes);
+        var lockDaemons = new LockDaemonClones(constraints, nodes.all().size(), Locations.isOptIn(cib));
+        var members = new Members(cib, resources, refused, lockDaemons, notes);
         List<Link> links = Links.of(members, constraints, cib.budget(), notes);
         List<Constraint.Location> located = constraints.stream().filter(Constraint.Location.class::isInstance)
                 .map(Constraint.Location.class::cast).toList();
