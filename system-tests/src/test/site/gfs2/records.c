@@ -2,7 +2,7 @@
  * Runs in a virtual machine, as the application on GFS2. It prints "FILE WRITER NUMBER" for each record once fsync has
  * returned, and ends at the first error.
  *
- *   records write DIRECTORY WRITER   appends to the common files "flock" and "fcntl" under these locks, and makes a file
+ *   records write DIRECTORY WRITER   appends to the common files "flock" and "fcntl" under such locks, and makes files
  *                                    below "own". Nobody else asks for those, so for long they are only in the journal
  *   records diary DIRECTORY WRITER   appends to one file below "own", which needs no lock that the node lacks
  *   records hold FILE                takes a POSIX lock, prints "held", and keeps it
