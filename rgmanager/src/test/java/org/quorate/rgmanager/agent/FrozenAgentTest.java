@@ -81,12 +81,11 @@ class FrozenAgentTest {
 
     @Test
     void freezesThatEndInTimeRenewTheLimitOnlyAFewTimes() throws Exception {
-        dlmd = () -> status(Role.MEMBER, Wait.NONE, System.nanoTime());
-        long began = System.nanoTime();
+        // Each thaw lies a second ahead, so that a busy machine does not use up the renewed time at once.
+        dlmd = () -> status(Role.MEMBER, Wait.NONE, System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
 
         assertThat(end(start(HANG, call("status", LIMIT))).cause()).isEqualTo(Cause.TIMED_OUT);
-        assertThat(Duration.ofNanos(System.nanoTime() - began))
-                .isGreaterThanOrEqualTo(LIMIT.multipliedBy(Freezes.MOST_EXCUSES + 1));
+        assertThat(looks).as("two at each end of the time").hasValue(2 * (Freezes.MOST_EXCUSES + 1));
     }
 
     @Test
