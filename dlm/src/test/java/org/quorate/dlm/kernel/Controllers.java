@@ -107,7 +107,8 @@ final class Controllers {
                 case KernelEffect.SendRange(var to, var name, var message) ->
                     node(to.number()).tell(new KernelEvent.RangeHeard(id, name, message));
                 case KernelEffect.Publish(var published) -> status = published;
-                case KernelEffect.Log(boolean warning, var line) -> warnings.addAll(warning ? List.of(line) : List.of());
+                case KernelEffect.Log(boolean warning, var line) ->
+                    warnings.addAll(warning ? List.of(line) : List.of());
                 case KernelEffect.AddPeer(var node, _) -> note("adds " + node);
                 case KernelEffect.RemovePeer(var node) -> note("removes " + node);
                 case KernelEffect.Identify _ -> note("identifies");
