@@ -4,6 +4,8 @@
 #include <fcntl.h>
 #include <linux/rtnetlink.h>
 #include <linux/watchdog.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <pthread.h>
 #include <sched.h>
@@ -72,9 +74,17 @@ SAME(KernelDevices, NETLINK_KOBJECT_UEVENT);
 SAME(KernelDevices, SOL_SOCKET);
 SAME(KernelDevices, SO_RCVBUFFORCE);
 
-SAME(KernelFiles, AF_INET);
-SAME(KernelFiles, AF_INET6);
-HOLDS(KernelFiles_SOCKADDR_STORAGE_BYTES == sizeof(struct sockaddr_storage));
+SAME(PortProbe, SOCK_STREAM);
+SAME(PortProbe, SOCK_CLOEXEC);
+SAME(PortProbe, SOL_SOCKET);
+SAME(PortProbe, SO_LINGER);
+SAME(PortProbe, SO_SNDTIMEO);
+SAME(PortProbe, IPPROTO_TCP);
+SAME(PortProbe, TCP_QUICKACK);
+
+SAME(SocketAddresses, AF_INET);
+SAME(SocketAddresses, AF_INET6);
+HOLDS(SocketAddresses_SOCKADDR_STORAGE_BYTES == sizeof(struct sockaddr_storage));
 
 SAME(MemoryLock, RLIMIT_MEMLOCK);
 HOLDS(MemoryLock_ALL_PAGES_ON_FIRST_USE == (MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT));

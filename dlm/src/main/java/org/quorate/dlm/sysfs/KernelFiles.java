@@ -4,11 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,11 +19,11 @@ import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
 
 /** The files in configfs and sysfs that control the kernel's lock manager. A write can block for seconds. */
 public final class KernelFiles {
-    private static final int AF_INET = 2;
-    private static final int AF_INET6 = 10;
-    private static final int SOCKADDR_STORAGE_BYTES = 128;
-    /** The last bit of {@code recover_status}: all members are done. The first is set once all have answered. */
-    private static final int DLM_RS_DONE_ALL = 0x80;
+    /**
+     * The bit of {@code recover_status} for a kernel that has rebuilt its locks, after all others have sent theirs. Only
+     * the lowest member ever gets the next one. The first bit is set once all members have answered.
+     */
+    private static final int DLM_RS_DONE = 0x40;
 
     private final Path configuration;
     private final Path cluster;
@@ -99,19 +96,7 @@ public final class KernelFiles {
     void addPeer(NodeId node, InetAddress address) throws IOException {
         Files.createDirectory(peer(node));
         write(peer(node).resolve("nodeid"), node.number());
-        write(peer(node).resolve("addr"), socketAddress(address));
-    }
-
-    /** A {@code struct sockaddr_storage} without a port. */
-    static byte[] socketAddress(InetAddress address) {
-        var bytes = ByteBuffer.allocate(SOCKADDR_STORAGE_BYTES).order(ByteOrder.nativeOrder());
-        if (address instanceof Inet6Address six) {
-            bytes.putShort((short) AF_INET6).putShort((short) 0).putInt(0).put(six.getAddress())
-                    .putInt(six.getScopeId());
-        } else {
-            bytes.putShort((short) AF_INET).putShort((short) 0).put(address.getAddress());
-        }
-        return bytes.array();
+        write(peer(node).resolve("addr"), SocketAddresses.of(address, 0));
     }
 
     void removePeer(NodeId node) throws IOException {
@@ -153,7 +138,7 @@ public final class KernelFiles {
     KernelEvent.RecoveryRead readRecovery(KernelEffect.ReadRecovery order) throws IOException {
         int status = read(control(order.lockspace(), "recover_status"), 16);
         var stage = status == 0 ? RecoveryStage.CONNECTING
-                : (status & DLM_RS_DONE_ALL) == 0 ? RecoveryStage.REBUILDING : RecoveryStage.DONE;
+                : (status & DLM_RS_DONE) == 0 ? RecoveryStage.REBUILDING : RecoveryStage.DONE;
         return new KernelEvent.RecoveryRead(order.lockspace(), order.start(), stage,
                 read(control(order.lockspace(), "recover_nodeid"), 10));
     }

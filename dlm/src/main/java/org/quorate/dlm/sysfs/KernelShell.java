@@ -2,8 +2,6 @@ package org.quorate.dlm.sysfs;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +23,6 @@ public final class KernelShell implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelShell.class);
     /** The other members wait for these writes, so a kernel that blocks one for so long counts as failed. */
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(60);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(3);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
     private final KernelFiles files;
@@ -93,8 +90,9 @@ public final class KernelShell implements AutoCloseable {
         switch (effect) {
             case KernelEffect.Queued queued -> writes.execute(() -> inTime(queued));
             case KernelEffect.AnswerRange(var answer) -> answers.execute(() -> guarded(() -> devices.answer(answer)));
-            case KernelEffect.TestPort test -> Thread.ofVirtual().name("kernel-port-" + test.peer()).start(() ->
-                    links.post(new KernelEvent.PortTested(test.number(), test.peer(), connects(test.address()))));
+            case KernelEffect.TestPort test -> Thread.ofPlatform().daemon().name("kernel-port-" + test.peer())
+                    .start(() -> links.post(
+                            new KernelEvent.PortTested(test.number(), test.peer(), connects(test.address()))));
             case KernelEffect.Publish(var status) -> links.publish(status);
             case KernelEffect.Log(boolean warning, var line) -> (warning ? LOG.atWarn() : LOG.atInfo()).log(line);
             case KernelEffect.Abort(var why) -> links.abort(why);
@@ -144,13 +142,9 @@ public final class KernelShell implements AutoCloseable {
     }
 
     private boolean connects(String peer) {
-        try (var socket = new Socket()) {
-            socket.bind(new InetSocketAddress(address, 0));
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(peer), KernelLocking.PORT),
-                    (int) CONNECT_LIMIT.toMillis());
-            return true;
-        } catch (IOException | IllegalArgumentException failed) {
-            LOG.debug("cannot connect to the kernel of {}: {}", peer, failed.getMessage());
+        try {
+            return PortProbe.isOpen(address, InetAddress.ofLiteral(peer), KernelLocking.PORT);
+        } catch (IllegalArgumentException noAddress) {
             return false;
         }
     }

@@ -30,7 +30,7 @@ class KernelFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, CONNECTING", "1, REBUILDING", "7f, REBUILDING", "ff, DONE", "c3, DONE"})
+    @CsvSource({"0, CONNECTING", "1, REBUILDING", "15, REBUILDING", "3f, REBUILDING", "55, DONE", "ff, DONE"})
     void theStatusOfARecoveryIsHexadecimal(String status, KernelEvent.RecoveryStage stage) throws IOException {
         var folder = lockspace("files", "7");
         Files.writeString(folder.resolve("recover_status"), status + "\n");
@@ -72,7 +72,7 @@ class KernelFilesTest {
     @ParameterizedTest
     @CsvSource({"192.168.1.2, 02000000c0a80102", "fd00::5, 0a00000000000000fd000000000000000000000000000005"})
     void anAddressIsASockaddrStorage(String address, String start) {
-        assertThat(HexFormat.of().formatHex(KernelFiles.socketAddress(InetAddress.ofLiteral(address))))
+        assertThat(HexFormat.of().formatHex(SocketAddresses.of(InetAddress.ofLiteral(address), 0)))
                 .isEqualTo(start + "0".repeat(256 - start.length()));
     }
 }

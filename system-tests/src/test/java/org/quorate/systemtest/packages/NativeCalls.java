@@ -14,7 +14,7 @@ final class NativeCalls {
     private static final List<String> CLASSES = List.of("system.MemoryLock", "system.PosixSpawn", "system.Priority",
             "system.SystemCalls", "system.SystemLog", "cman.watchdog.ArmedDevice", "qdisk.disk.DirectFile",
             "system.Descriptors", "rgmanager.watch.AddressRemovals", "system.ChildProcess",
-            "system.SpareThreads", "dlm.sysfs.KernelDevices", "dlm.sysfs.KernelFiles");
+            "system.SpareThreads", "dlm.sysfs.KernelDevices", "dlm.sysfs.PortProbe", "dlm.sysfs.SocketAddresses");
     private static final int INFO = 6;
 
     private NativeCalls() {}
