@@ -56,6 +56,17 @@ class FileSystemsTest {
     }
 
     @Test
+    void aMountFailsUnderTheNameOfOneOfDlmdsLockspaces() {
+        play(Script.cluster(CONF), script -> {
+            script.awaitEveryService();
+
+            kernel(script, 3).mount("rgmanager");
+
+            script.await("the mount has failed", 5, () -> !kernel(script, 3).hasLockspace());
+        }, 1, 2);
+    }
+
+    @Test
     void threePartitionsMergeWithoutAReboot() {
         play(Script.cluster(CONF), script -> {
             script.isolate(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
@@ -51,6 +52,17 @@ class LockDaemonTest {
         messages();
         use(2, 1);
         assertThat(messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"files, 1", "kernel:files, 1", "kernel:mail, 1", "mail, 0"})
+    void aNameThatAnotherNodesKernelUsesIsRefused(String name, int refusals) {
+        cluster.feed(1, new LockEvent.KernelAttached());
+        cluster.feed(1, new LockEvent.Heard(new NodeId(2), 1, new PeerMessage.Spaces(List.of(SPACE, "kernel:files"))));
+
+        cluster.ask(1, new DlmRequest.OpenLockspace(name, false));
+
+        assertThat(cluster.take(LockEffect.Refuse.class)).hasSize(refusals);
     }
 
     @Test

@@ -23,6 +23,8 @@ import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.message.TransactionLock;
+import org.quorate.dlm.range.RangeMessage;
+import org.quorate.dlm.range.Term;
 import org.quorate.wire.MalformedFrameException;
 
 class PeerLayoutTest {
@@ -48,6 +50,7 @@ class PeerLayoutTest {
                         List.of(new HeldLock(5, 2, NAME, LockMode.PR, LockMode.EX,
                                 LockFlags.of(LockFlag.VALBLK), true, VALUE, -4, true, false)),
                         List.of(new Region(nodes(1, 2, 3), nodes(3), nodes(3))), List.of("rgmanager"), true),
+                new PeerMessage.Range("files", new RangeMessage.Offer(new Term(7, 2), 9)),
                 new PeerMessage.Ready(),
                 new PeerMessage.Lookup(NAME),
                 new PeerMessage.Master(NAME, new NodeId(9)),
