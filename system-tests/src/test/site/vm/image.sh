@@ -13,7 +13,7 @@ if [ $$ != 1 ]; then
     sh "$here/../debian-root.sh" "$1/debian" \
         --include=linux-image-amd64,systemd-sysv,udev,dbus,kmod,libpam-runtime,ipmitool \
         --include=e2fsprogs,lvm2,open-iscsi,sg3-utils,postgresql \
-        --include=nfs-kernel-server,drbd-utils,resource-agents,iputils-ping \
+        --include=nfs-kernel-server,drbd-utils,resource-agents,iputils-ping,gfs2-utils,lvm2-lockd \
         --include=fapolicyd,selinux-policy-default \
         --dpkgopt='path-exclude=/lib/modules/*/kernel/drivers/gpu/*' \
         --setup-hook='mkdir -p "$1/etc/initramfs-tools/conf.d"' \
@@ -48,7 +48,7 @@ inside 'rm -f /etc/hostname /etc/resolv.conf /etc/apt/sources.list /var/lib/dbus
     update-initramfs -u
     sed -i "s/^node.startup = .*/node.startup = automatic/" /etc/iscsi/iscsid.conf
     systemctl enable systemd-networkd systemd-networkd-wait-online nftables initiator-name
-    systemctl disable postgresql fapolicyd
+    systemctl disable postgresql fapolicyd lvmlockd lvmlocks
     systemctl mask apt-daily.timer apt-daily-upgrade.timer man-db.timer e2scrub_reap.service
     systemctl mask logd.service nfs-blkmap.service getty.target systemd-binfmt.service
     echo RICCI_START=no > /etc/default/cluster' >&2

@@ -94,7 +94,7 @@ serve() {
     ip address add $net.1/24 dev vmswitch
     ip link add vmswitch2 up address 02:00:00:00:00:02 type bridge
     ip address add 192.168.110.1/24 dev vmswitch2
-    truncate -s 64M array.raw
+    truncate -s 128M array.raw
     printf '%s\n' 'mc_setbmc 0x20' 'mc_add 0x20 0 no-device-sdrs 1 1 0 0x80 0 0' 'mc_enable 0x20' > board.commands
     for node in 1 2; do
         start_machine $node

@@ -244,6 +244,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
         edit(1, "<rm/>", block(recipe, "<dlm ") + "<rm/>");
         for (Page.Command command : recipe.section("Shared LVM")) {
             String line = command.line().replace("/dev/mapper/mpatha", "/dev/shared").replace("100G", "200M")
+                    .replace("systemctl disable lvmlocks", ":")
                     .replace("systemctl enable --now lvmlockd", START_LVMLOCKD);
             (command.where().equals("node") ? cluster.nodes() : List.of(cluster.node(command.node())))
                     .forEach(node -> cluster.sh(node, line));

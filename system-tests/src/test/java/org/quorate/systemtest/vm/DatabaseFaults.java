@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Violations;
 
@@ -21,8 +20,6 @@ import org.quorate.systemtest.kit.Violations;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class DatabaseFaults {
-    private static final String WITH_ARBITER = "<cman transport='udpu'/><quorumd arbiter='192.168.100.1'/>";
-
     private final VirtualCluster cluster;
     private final VirtualSite site;
     private Page recipe;
@@ -98,11 +95,7 @@ abstract class DatabaseFaults {
     @Order(5)
     void theWatchdogResetsANodeWhoseCmandHangs() throws IOException {
         owner();
-        startArbiter();
-        cluster.update(WITH_ARBITER + "<fence_daemon watchdog='/dev/watchdog' watchdog_timeout='15'/>", "",
-                recipe.block("xml"));
-        site.everywhere(node -> site.await("it is armed, and has the arbiter's vote",
-                () -> site.sh(node, "cman_tool status").matches("(?s).*Quorum device votes: 1.*Watchdog.*")));
+        cluster.armWatchdogs("", recipe.block("xml"));
 
         // The node must stay out after its reset: if it rejoined before its peer's wait ends, it would need no fencing.
         int victim = inject("reset by the watchdog", node -> site.sh(node,
@@ -112,16 +105,14 @@ abstract class DatabaseFaults {
         site.await("it answers again", () -> !site.boot(victim).isEmpty());
         site.sh(victim, "systemctl enable --now quorate.target");
         owner();
-        // WDIOF_CARDRESET of linux/watchdog.h: the device has caused the last reboot.
-        assertThat(site.sh(victim, "cd /sys/class/watchdog/watchdog0; echo $(cat identity bootstatus)"))
-                .isEqualTo("i6300ESB timer 32");
+        cluster.assertResetByWatchdog(victim);
     }
 
     @Test
     @Order(6)
     void fenceScsiKeepsAPausedMachineOffTheDisk() {
         int owner = owner();
-        cluster.update(WITH_ARBITER, VirtualCluster.BY_DISK, recipe.block("xml"));
+        cluster.update(VirtualCluster.WITH_ARBITER, VirtualCluster.BY_DISK, recipe.block("xml"));
         site.sh(owner, "fence_node -U");
         NODES.stream().filter(node -> node != owner).forEach(node -> site.sh(node, "fence_node -U"));
 
@@ -133,15 +124,6 @@ abstract class DatabaseFaults {
         site.await("its old mount is refused", () -> site.at(victim,
                 "journalctl -k -b all -g 'reservation conflict' -q").success());
         conclude("the paused machine resumes", before);
-    }
-
-    /** It runs beside the switch, and not in a machine. */
-    private void startArbiter() throws IOException {
-        String root = "QUORATE_ROOT=" + site.folder().resolve("arbiter");
-        String program = Build.TREE + "/usr/sbin/quorate-arbiter";
-        String key = site.ask("env", root, program, "add", "shop").text();
-        site.everywhere(node -> site.sh(node, "umask 077; echo '" + key + "' > /etc/cluster/arbiter.key"));
-        site.begin("env", root, program, "serve");
     }
 
     /** Waits until all nodes are members and the client commits, and returns the node that runs the database. */

@@ -22,9 +22,19 @@ record Guide(VirtualSite site) {
     /** Boots the nodes, and follows Getting started to its end. */
     void getStarted() throws IOException {
         site.everywhere(site::switchOn);
-        // A third emulated machine would only slow the nodes down.
-        follow(GettingStarted.of(GettingStarted.Fencing.BOARDS, 2).commands().stream().skip(1)
-                .filter(command -> !command.where().equals("client")).toList());
+        follow(afterTheInstallation());
+    }
+
+    /** The same up to the running cluster, without the drill and the service. */
+    void setUp() throws IOException {
+        site.everywhere(site::switchOn);
+        follow(afterTheInstallation().stream().takeWhile(one -> !one.line().startsWith("quorate drill")).toList());
+    }
+
+    /** A third emulated machine would only slow the nodes down. */
+    private static List<Page.Command> afterTheInstallation() throws IOException {
+        return GettingStarted.of(GettingStarted.Fencing.BOARDS, 2).commands().stream().skip(1)
+                .filter(command -> !command.where().equals("client")).toList();
     }
 
     /** Runs commands of a page, each at its prompt. */

@@ -1,14 +1,18 @@
 package org.quorate.systemtest.vm;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.vm.VirtualSite.NODES;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Page;
 
 /** The cluster that Getting started has left on the virtual machines, and changes of its configuration. */
 record VirtualCluster(VirtualSite site) {
     static final String PAIR = "<cman transport='udpu' two_node='1' expected_votes='1'/>";
+    static final String WITH_ARBITER = "<cman transport='udpu'/><quorumd arbiter='192.168.100.1'/>";
     static final String BY_BOARD =
             "<fence><method name=\"power\"><device name=\"board\" ip=\"192.168.100.12#\"/></method></fence>";
     static final String BY_DISK = "<fence><method name=\"storage\"><device name=\"disk\"/></method></fence>"
@@ -53,6 +57,25 @@ record VirtualCluster(VirtualSite site) {
         int version = Integer.parseInt(site.sh(1, "grep -oP 'config_version=.\\K[0-9]+' " + FILE));
         site.sh(1, "cat > " + FILE + " <<'END'\n"
                 + CONF.formatted(version + 1, Guide.TOKEN_MILLIS, sections, nodes, DISK, services) + "END");
+    }
+
+    /** Replaces the boards by watchdogs and an arbiter, which runs beside the switch and not in a machine. */
+    void armWatchdogs(String sections, String services) throws IOException {
+        String root = "QUORATE_ROOT=" + site.folder().resolve("arbiter");
+        String program = Build.TREE + "/usr/sbin/quorate-arbiter";
+        String key = site.ask("env", root, program, "add", "shop").text();
+        site.everywhere(node -> site.sh(node, "umask 077; echo '" + key + "' > /etc/cluster/arbiter.key"));
+        site.begin("env", root, program, "serve");
+        update(WITH_ARBITER + "<fence_daemon watchdog='/dev/watchdog' watchdog_timeout='15'/>" + sections, "",
+                services);
+        site.everywhere(node -> site.await("it is armed, and has the arbiter's vote",
+                () -> site.sh(node, "cman_tool status").matches("(?s).*Quorum device votes: 1.*Watchdog.*")));
+    }
+
+    /** 32 is WDIOF_CARDRESET of linux/watchdog.h: the device has caused the last reboot. */
+    void assertResetByWatchdog(int node) {
+        assertThat(site.sh(node, "cd /sys/class/watchdog/watchdog0; echo $(cat identity bootstatus)"))
+                .isEqualTo("i6300ESB timer 32");
     }
 
     /** Switches on a node that is off, and waits until both run rgmanager. */
