@@ -63,9 +63,9 @@ final class RangeLayout {
             require(!in.hasRemaining(), "bytes follow its end");
             return message;
         } catch (BufferUnderflowException cut) {
-            throw new MalformedFrameException("a message about POSIX locks ends too early", cut);
+            throw new MalformedFrameException("malformed message about POSIX locks: it ends too early", cut);
         } catch (IllegalArgumentException wrong) {
-            throw new MalformedFrameException("a message about POSIX locks is invalid: " + wrong.getMessage(), wrong);
+            throw new MalformedFrameException("malformed message about POSIX locks: " + wrong.getMessage(), wrong);
         }
     }
 
