@@ -38,6 +38,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
     private static final String OPEN_PORT = "nft add table netdev firewall; nft delete table netdev firewall";
     private static final String WITHDRAW =
             "setsid -f sh -c 'echo 1 > /sys/fs/gfs2/shop:files/withdraw' > /dev/null 2>&1";
+    private static final String TOUCH_DIARY = "machine run sh -c 'touch /srv/files/own/node3.diary/1; sync'";
     private static final String START_LVMLOCKD = """
             sh /usr/lib/quorate/kernel-lockspaces start
             touch /etc/lvmlockd.enabled
@@ -292,8 +293,11 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.sh(one, "fence_ack_manual -O node3");
 
         cluster.awaitWriting(List.of(one, two));
+        // Now two nodes believe that they have the diary's lock, and the later write wins.
+        cluster.sh(one, TOUCH_DIARY);
         awaitDiary();
         three.powerOff();
+        cluster.sh(one, TOUCH_DIARY);
         assertThat(cluster.violations(one)).anyMatch(found -> found.matches("own has lost .*node3\\.diary.*"));
         cluster.unmountOn(List.of(one, two));
         assertThat(cluster.damage()).isNotEmpty();
