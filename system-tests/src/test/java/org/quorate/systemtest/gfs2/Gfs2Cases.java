@@ -24,6 +24,7 @@ abstract class Gfs2Cases {
               <service name="files" instances="all">
                 <clusterfs name="files" device="/dev/shared" mountpoint="/srv/files" fstype="gfs2" %s>
                   <action name="status" depth="20" interval="4" timeout="15"/>
+                  <action name="stop" timeout="45"/>
                   <script name="writer" file="/etc/init.d/writer"/>
                 </clusterfs>
               </service>

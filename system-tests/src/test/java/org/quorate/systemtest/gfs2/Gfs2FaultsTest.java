@@ -134,6 +134,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.judge();
     }
 
+    /** Linux 6.1 can crash if the unmount overtakes the withdraw. The stop then hangs, and the node is fenced. */
     @Test
     void aWithdrawWithoutAPanicLosesNoRecord() throws Exception {
         boot("force_unmount='1' options='errors=withdraw'");
