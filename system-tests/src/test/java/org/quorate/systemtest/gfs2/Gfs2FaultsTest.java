@@ -206,6 +206,9 @@ class Gfs2FaultsTest extends Gfs2Cases {
         assertThat(cluster.sh(three, "ls /sys/kernel/dlm/")).isEmpty();
         cluster.awaitWriting(List.of(one, two));
         cluster.sh(three, "quorate start");
+        cluster.awaitWriting(cluster.nodes());
+        // The step of an upgrade.
+        cluster.sh(three, "quorate node patch --node node3 --hold 1 --force -- 'quorate stop && quorate start'");
         cluster.judge();
         cluster.assertNobodyWasRestarted();
     }
