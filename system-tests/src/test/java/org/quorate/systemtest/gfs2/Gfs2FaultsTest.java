@@ -160,8 +160,9 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.awaitHeldFencing();
         three.links(Links.BOTH);
 
-        cluster.await("the reboot", () -> cluster.boots(three) > 1);
+        cluster.await("its exit", () -> cluster.text(one, "var/log/cluster/cmand.log").contains("node3 must exit"));
         cluster.releaseFencing();
+        cluster.await("the reboot", () -> cluster.boots(three) > 1);
         cluster.judge();
         assertThat(List.of(one, two)).allMatch(node -> cluster.boots(node) == 1);
     }
