@@ -214,17 +214,3 @@ test('draws a failover from the last heartbeat to the last start, without the wo
     ['b: 0 member, 1000 silent, 4100 lost, 6000 fenced, 900000 member', 'web: 0 b, 1000 down for 6 s, 7000 a'],
   );
 });
-
-test('GFS2 and shared LVM use the locks of the kernel, and OCFS2 does not', () => {
-  const shared = (attributes) =>
-    element(
-      'rm',
-      {},
-      element('resources', {}, element('clusterfs', { name: 'files', ...attributes })),
-      element('service', { name: 'web' }, element('clusterfs', { ref: 'files' })),
-    );
-  const sections = [shared({}), shared({ fstype: 'gfs2' }), element('dlm', { kernel: '1' })];
-  assert.ok(sections.every((one) => model.usesKernelLocks(cluster(one))));
-  assert.ok(!model.usesKernelLocks(cluster(shared({ fstype: 'ocfs2' }), element('dlm', { kernel: '0' }))));
-  assert.ok(!model.usesKernelLocks(undefined));
-});

@@ -44,12 +44,6 @@ export const devicesOf = (root?: Tree) => findAll(root, 'fencedevices/fencedevic
 export const domainsOf = (root?: Tree) => findAll(root, 'rm/failoverdomains/failoverdomain');
 export const resourcesOf = (root?: Tree) => findAll(root, 'rm/resources/*');
 export const servicesOf = (root?: Tree) => [...findAll(root, 'rm/service'), ...findAll(root, 'rm/vm')];
-/** Whether the cluster has GFS2 or shared LVM, by the rule of the server's KernelLocking. */
-export const usesKernelLocks = (root?: Tree) =>
-  findAll(root, 'dlm').some((dlm) => dlm.attributes.kernel === '1') ||
-  findAll(root, 'rm')
-    .flatMap(descendants)
-    .some(({ name, attributes }) => /^clusterfs$/i.test(name) && !attributes.ref && attributes.fstype !== 'ocfs2');
 export const fenceUses = (node?: Tree) => findAll(node, 'fence/method/device');
 export const nextMethodName = (node: Tree) =>
   String(Math.max(0, ...findAll(node, 'fence/method').map((one) => Number(nameOf(one)) || 0)) + 1);

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { t } from '../i18n';
 import { commandOf } from '../model/commands';
 import { isDrainedByWalk } from '../model/health';
-import { descendants, fullName, nameOf, nodesOf, servicesOf, shortName, usesKernelLocks } from '../model/tree';
+import { descendants, fullName, nameOf, nodesOf, servicesOf, shortName } from '../model/tree';
 import { api, atNode, inCluster, isFile, may } from '../state/api';
 import { activeRoot } from '../state/draft';
 import { live, nodeStatus } from '../state/live';
@@ -210,15 +210,9 @@ export const ConfirmOff = ({ name }: { name: string }) =>
       action="confirm-off"
       subjects={[name]}
       verb={t('It is off')}
-      outcome={
-        usesKernelLocks(activeRoot())
-          ? t(
-              'Its services start elsewhere at once, and the other nodes take over its locks. If it still runs, this destroys the file systems on GFS2 and shared LVM.',
-            )
-          : t(
-              'Its services start elsewhere at once. If it still runs, they run twice and shared data can be destroyed.',
-            )
-      }
+      outcome={t(
+        'Its services start elsewhere at once. If it still runs, they run twice, and shared data or a whole GFS2 can be destroyed.',
+      )}
     />
   );
 

@@ -65,12 +65,13 @@ public final class FenceFindings {
     public static List<Problem> advice(ClusterConfig config) {
         var problems = new Problems();
         var devices = new HashSet<String>();
-        String harm = KernelLocking.of(config).wanted() ? "it would destroy GFS2 or shared LVM"
-                : "its services could run twice";
+        String harm = KernelLocking.of(config).wanted()
+                ? ", which reports a suspended machine as off, so it would destroy GFS2 or shared LVM if it resumes"
+                : ", which reports a suspended machine as off, so its services could run twice if it resumes";
         for (var use : uses(config)) {
             if (use.device().callsSuspendedOff() && devices.add(use.device().name())) {
-                problems.warning(use.element(), "fence-suspended", use.subject() + " uses " + use.device().agentName()
-                        + ", which reports a suspended machine as off, so " + harm + " if it resumes",
+                problems.warning(use.element(), "fence-suspended",
+                        use.subject() + " uses " + use.device().agentName() + harm,
                         "do not suspend cluster nodes, and never resume one that was fenced");
             }
         }
