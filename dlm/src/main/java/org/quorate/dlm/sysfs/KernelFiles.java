@@ -20,8 +20,8 @@ import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
 /** The files in configfs and sysfs that control the kernel's lock manager. A write can block for seconds. */
 public final class KernelFiles {
     /**
-     * The bit of {@code recover_status} for a kernel that has rebuilt its locks, after all others have sent theirs. Only
-     * the lowest member ever gets the next one. The first bit is set once all members have answered.
+     * The bit of {@code recover_status} for a kernel that has rebuilt its locks, after all others have sent theirs.
+     * Only the lowest member ever gets the next one. The first bit is set once all members have answered.
      */
     private static final int DLM_RS_DONE = 0x40;
 

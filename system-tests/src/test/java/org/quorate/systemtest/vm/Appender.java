@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.systemtest.kit.Violations;
 
-/** Programs on the nodes that append records to one file on GFS2 under a POSIX lock, and what they have acknowledged. */
+/** Programs on the nodes that append records to one file on GFS2 under a POSIX lock, and acknowledge them. */
 final class Appender {
     private static final String PROGRAM = """
             until mountpoint -q /srv/files; do sleep 2; done
