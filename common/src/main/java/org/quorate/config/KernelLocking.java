@@ -18,6 +18,8 @@ import org.quorate.config.xml.Section;
 public final class KernelLocking {
     /** The TCP port between the kernels. Their usual port, 21064, is dlmd's. */
     public static final int PORT = 21065;
+    /** The group of cman that a dlmd joins once it controls its kernel. It stays in it until it ends. */
+    public static final String GROUP = "kernel";
 
     /** The kernel splits a lock table at the first colon, and rewrites its slashes. */
     private static final Pattern NAME_IN_LOCK_TABLE = Pattern.compile("[\\p{Graph}&&[^:/]]+");

@@ -37,14 +37,18 @@ public final class KernelRules {
     /**
      * Why an update is unsafe, a line each. The validator passes a file without the last {@code clusterfs}, but the
      * file system may stay mounted.
+     *
+     * @param controlled whether a member's dlmd still controls its kernel
      */
-    public static List<String> dangers(ClusterConfig now, ClusterConfig next) {
+    public static List<String> dangers(ClusterConfig now, ClusterConfig next, boolean controlled) {
         var later = KernelLocking.of(next);
-        if (later.wanted() || !KernelLocking.of(now).isOn()) {
+        if (later.wanted() || !controlled) {
             return List.of();
         }
-        return later.obstacles().stream().map(one -> one.what() + "; they may still be in use, so unmount them and stop"
-                + " their lockspaces on all nodes before you change that").toList();
+        var known = KernelLocking.of(now).obstacles().stream().map(Problem::what).toList();
+        return later.obstacles().stream().map(Problem::what).filter(what -> !known.contains(what))
+                .map(what -> what + "; they may still be in use, so unmount them and stop their lockspaces on all"
+                        + " nodes before you force this").toList();
     }
 
     private static boolean isOcfWithKernelLocks(Element resource) {

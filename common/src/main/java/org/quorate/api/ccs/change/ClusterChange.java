@@ -8,6 +8,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.validation.ClusterDeviceChange;
@@ -66,7 +67,7 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
                 + "which this update outdates; let it rejoin first, or force the update if it will never start with "
                 + "that file again"));
         dangers.addAll(ClusterDeviceChange.dangers(now, next));
-        dangers.addAll(KernelRules.dangers(now, next));
+        dangers.addAll(KernelRules.dangers(now, next, !epoch.groupMembers(KernelLocking.GROUP).isEmpty()));
         var absent = absent(next);
         if (removesNeededDisk()) {
             dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
