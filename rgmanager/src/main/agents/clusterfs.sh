@@ -168,14 +168,19 @@ check_attributes() {
     check_options "${OCF_RESKEY_options:-}"
 }
 
+# read_mounted_options: sets mounted_options to those of the file system that find_mounts has seen.
+read_mounted_options() {
+    while read -r mount_id _ _ _ _ _ rest; do
+        [ "$mount_id" != "${occupant_entry%% *}" ] || mounted_options=${rest##* }
+    done < /proc/self/mountinfo
+}
+
 # check_mounted: the same for our mount that find_mounts has seen, which an earlier release or the administrator may
 # have made. The result is kept, so that later checks and the stop do not depend on reading the device.
 check_mounted() {
     { read -r checked && [ "$checked" = "$occupant_entry" ]; } 2> /dev/null < "$record.checked" && return
     rm -f "$record.checked"
-    while read -r mount_id _ _ _ _ _ rest; do
-        [ "$mount_id" != "${occupant_entry%% *}" ] || mounted_options=${rest##* }
-    done < /proc/self/mountinfo
+    read_mounted_options
     check_options "${mounted_options:-}" && check_superblock && check_file_locks "${mounted_options:-}" || return 1
     note_checked
 }
@@ -230,20 +235,35 @@ check_lock_table() {
     return 1
 }
 
-# mount_gfs2: with errors=panic, a node that finds damage fails like any other, and is fenced. The kernel refuses that
+# wants_panic: with errors=panic, a node that finds damage fails like any other, and is fenced. The kernel refuses that
 # option beside debug.
+wants_panic() {
+    ! has_option 'errors=.*' "${OCF_RESKEY_options:-}" && ! has_option debug "${OCF_RESKEY_options:-}"
+}
+
+# warn_without_panic: all mounts of a GFS2 on one node have the options of the first.
+warn_without_panic() {
+    read_mounted_options
+    [ "$type" != gfs2 ] || ! wants_panic || has_option errors=panic "${mounted_options:-}" ||
+        ocf_log warn "$device was mounted here without errors=panic, so an error would not get this node fenced;" \
+            "run mount -o remount,errors=panic $mountpoint"
+}
+
 mount_gfs2() {
     await_lock_manager && check_lock_table || return
     options=${OCF_RESKEY_options:-}
-    has_option 'errors=.*' "$options" || has_option debug "$options" || options=errors=panic${options:+,$options}
+    ! wants_panic || options=errors=panic${options:+,$options}
     if complaint=$(LC_ALL=C mount -t gfs2 -o "$options" "$device" "$mountpoint" 2>&1 < /dev/null); then
-        confirm_mount
+        confirm_mount && warn_without_panic
         return
     fi
     printf '%s\n' "$complaint" >&2
     case $complaint in
         *'unknown filesystem type'*) why="this kernel has no module gfs2; install the package that has it" ;;
-        *'Too many users'*) why="it has no free journal; add one with gfs2_jadd -j 1 on a node that has it mounted" ;;
+        *'Too many users'*)
+            why="it has no free journal; unmount it on all nodes but one, run gfs2_jadd -j 1 there, and unmount it"
+            why="$why there too, because a node cannot replay a journal that is newer than its mount"
+            ;;
         *'File exists'*) why="another file system on this node has the lock table $table; change one with tunegfs2" ;;
         *) why="dlmd says in $dlmd_log if it lacks quorum, a fencing or TCP port 21065; otherwise see dmesg" ;;
     esac
@@ -258,7 +278,8 @@ start() {
     # A cluster file system takes care of itself: mounting it at a second place harms nobody.
     free_to_mount shared || return "$OCF_ERR_GENERIC"
     if [ -n "$already" ]; then
-        check_mounted || refuse
+        check_mounted || refuse || return
+        warn_without_panic
         return
     fi
     case ${OCF_RESKEY_fstype:-$type} in

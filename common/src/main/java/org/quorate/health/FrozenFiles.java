@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param name     the mount point, or the lockspace if it has none
  * @param nodes    those on which it is frozen
- * @param waitsFor {@code quorum}, {@code fencing}, {@code port}, or {@code nodes} for their dlmds and kernels
+ * @param waitsFor {@code quorum}, {@code fencing}, {@code port}, {@code journal}, or {@code nodes} for their dlmds and
+ *                 kernels
  * @param awaited  the nodes that it waits for, if any are known
  */
 public record FrozenFiles(String name, List<String> nodes, long sinceMs, String waitsFor, List<String> awaited) {
@@ -28,6 +29,8 @@ public record FrozenFiles(String name, List<String> nodes, long sinceMs, String 
             return "quorum";
         } else if (problem.isAdvised(Remedy.FENCE_FOR_FILES)) {
             return "fencing";
+        } else if (problem.isAdvised(Remedy.REMOUNT_FOR_JOURNAL)) {
+            return "journal";
         }
         return problem.isAdvised(Remedy.OPEN_KERNEL_PORT) ? "port" : "nodes";
     }

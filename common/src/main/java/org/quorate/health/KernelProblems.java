@@ -73,6 +73,7 @@ record KernelProblems(Map<String, KernelReport> reports, boolean disturbed, Opti
             case QUORUM -> problem.advised(Remedy.AWAIT_QUORUM);
             case PORT -> problem.advised(Remedy.OPEN_KERNEL_PORT, names);
             case FENCING -> awaited.isEmpty() ? problem : problem.advised(Remedy.FENCE_FOR_FILES, names);
+            case JOURNAL -> problem.advised(Remedy.REMOUNT_FOR_JOURNAL);
             case DAEMONS, RECOVERY, NONE ->
                     awaited.isEmpty() ? problem : problem.advised(Remedy.EXAMINE_AWAITED, names);
         };

@@ -44,13 +44,15 @@ public enum Remedy {
             + Remedy.OVERRULING),
     CLEAR_ABSENT("The service starts on no other node meanwhile. Run `quorate start {1}`, or make sure that it has"
             + " stopped there and run `quorate service clear {0}`."),
-    AWAIT_QUORUM("Programs that need it hang until quorum returns. `cman_tool nodes` shows which nodes are missing;"
-            + " repair the network to them first."),
+    AWAIT_QUORUM("Programs that need it hang until quorum returns, and a node whose services cannot stop within 60 s"
+            + " reboots. `cman_tool nodes` shows which nodes are missing; repair the network to them first."),
     FENCE_FOR_FILES("Programs that need it hang until the fencing of {2} succeeds. If that keeps failing, cut the"
             + " power, and only then run `quorate fence confirm {3} --force`; a false confirmation destroys the file"
             + " system."),
     EXAMINE_AWAITED("Programs that need it hang meanwhile. Look for overload or a hung disk on {2}, and read the output"
             + " of `dlm_tool dump` and `dmesg` there."),
+    REMOUNT_FOR_JOURNAL("Read the output of `dmesg` there. A node cannot replay a journal that was added after its"
+            + " mount; in that case, reboot the nodes on which it is frozen."),
     OPEN_KERNEL_PORT("Run `quorate open-firewall` on each node, and open TCP port " + KernelLocking.PORT
             + " in any firewall between them."),
     RAISE_TOKEN("A longer silence gets {0} fenced. Look for a backup, a snapshot or a network fault at that time, or"

@@ -24,7 +24,6 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.UserClass;
-import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.dlm.net.Reactor;
 import org.quorate.dlm.peer.Peers;
 import org.quorate.system.HeapSizing;
@@ -154,7 +153,7 @@ final class DlmdLoop implements Closeable {
             case CmanEvent.NodeFenced fenced -> post(new LockEvent.NodeFenced(fenced.node(), fenced.through()));
             case CmanEvent.ShutdownAsked(var attempt, _) ->
                     cman.tell(new CmanRequest.AnswerShutdown(attempt, !holdsState));
-            case CmanEvent.Delivered delivered when delivered.group().equals(KernelLockspaces.GROUP) ->
+            case CmanEvent.Delivered delivered when delivered.group().equals(KernelLocking.GROUP) ->
                     kernel.orElseThrow().delivered(delivered);
             case CmanEvent.Delivered delivered -> cman.unpack(delivered).ifPresent(
                     message -> post(new LockEvent.Told(delivered.epoch(), delivered.from(), message)));

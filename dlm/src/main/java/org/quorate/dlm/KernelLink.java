@@ -17,7 +17,6 @@ import org.quorate.daemon.GroupClient;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
-import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.dlm.kernel.KernelMessage;
 import org.quorate.dlm.sysfs.KernelShell;
 import org.quorate.system.Paths;
@@ -57,7 +56,7 @@ final class KernelLink implements KernelShell.Links {
         this.self = self;
         this.address = address;
         this.core = core;
-        group = new GroupClient<>(cman, KernelLockspaces.GROUP, WIRE);
+        group = new GroupClient<>(cman, KernelLocking.GROUP, WIRE);
     }
 
     /** Starts to try, with the first cluster.conf that wants the controller. */

@@ -38,8 +38,10 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
         DAEMONS,
         /** The kernel's port does not connect between this node and others. */
         PORT,
-        /** The kernels rebuild their locks. */
-        RECOVERY;
+        /** The kernels rebuild their locks, or GFS2 replays a journal. */
+        RECOVERY,
+        /** That replay is overdue, and may never end. */
+        JOURNAL;
 
         /** The words that follow "waits for", such as "the fencing of node3". */
         public String inWords(List<String> awaited) {
@@ -51,6 +53,7 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
                 case DAEMONS -> "an answer from dlmd on " + nodes;
                 case PORT -> "a connection to the kernel of " + nodes;
                 case RECOVERY -> "the kernel's recovery" + (awaited.isEmpty() ? "" : " on " + nodes);
+                case JOURNAL -> "the replay of a journal, which is overdue";
             };
         }
     }

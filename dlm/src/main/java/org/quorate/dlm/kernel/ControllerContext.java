@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
+import org.quorate.config.KernelLocking;
 import org.quorate.time.Moment;
 
 /** The state that all parts of the controller share: the epoch, its agreements, and the effects of the event. */
@@ -31,7 +32,7 @@ final class ControllerContext {
 
     void install(Epoch next) {
         epoch = next;
-        agreements = new EpochAgreements(next.groupMembers(KernelLockspaces.GROUP));
+        agreements = new EpochAgreements(next.groupMembers(KernelLocking.GROUP));
     }
 
     NodeId self() {
@@ -61,7 +62,7 @@ final class ControllerContext {
 
     /** Whether this controller is in the group of the epoch. */
     boolean takesPart() {
-        return epoch.member(self).filter(member -> member.isIn(KernelLockspaces.GROUP)).isPresent();
+        return epoch.member(self).filter(member -> member.isIn(KernelLocking.GROUP)).isPresent();
     }
 
     /** Whether all reports have arrived, so that this controller may say more. */

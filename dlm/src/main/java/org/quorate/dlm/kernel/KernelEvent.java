@@ -37,6 +37,8 @@ public sealed interface KernelEvent {
         /** It has not reached the kernels of all members yet. */
         CONNECTING,
         REBUILDING,
+        /** It has its locks, but GFS2 uses none until the journals of failed members are replayed. */
+        REPLAYING,
         DONE
     }
 

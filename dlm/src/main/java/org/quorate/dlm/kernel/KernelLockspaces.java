@@ -15,9 +15,6 @@ import org.quorate.wire.internal.KernelStatus;
 
 /** The controller of one node's kernel: mounts, unmounts and the other controllers' messages come in, orders go out. */
 public final class KernelLockspaces {
-    /** The group of cman that the controllers join. */
-    public static final String GROUP = "kernel";
-
     private static final Duration LOOK = Duration.ofMillis(100);
 
     private final ControllerContext context;
@@ -91,7 +88,7 @@ public final class KernelLockspaces {
         }
         lockspaces.values().removeIf(local -> local.stage() == Stage.ENDED);
         boolean waits = admissions.advance(lockspaces.values())
-                || lockspaces.values().stream().anyMatch(local -> local.isJoining() || local.recovery().isUnderWay());
+                || lockspaces.values().stream().anyMatch(local -> local.isJoining() || local.recovery().freezesFiles());
         if (waits && !looking) {
             looking = true;
             context.add(new KernelEffect.WakeAt(now.plus(LOOK), new KernelEvent.LookDue()));

@@ -10,8 +10,9 @@ record LockspaceWait(Wait reason, List<NodeId> awaited) {
     static LockspaceWait of(LocalLockspace local, ControllerContext context) {
         var agreement = local.agreement();
         if (local.isRunning()) {
-            return new LockspaceWait(local.recovery().isUnderWay() ? Wait.RECOVERY : Wait.NONE,
-                    local.recovery().awaited().stream().toList());
+            var recovery = local.recovery();
+            return new LockspaceWait(recovery.isReplayOverdue() ? Wait.JOURNAL
+                    : recovery.freezesFiles() ? Wait.RECOVERY : Wait.NONE, recovery.awaited().stream().toList());
         }
         if (!context.epoch().mayGrant()) {
             return new LockspaceWait(Wait.QUORUM, List.of());
@@ -41,6 +42,7 @@ record LockspaceWait(Wait reason, List<NodeId> awaited) {
             case PORT -> "TCP port " + KernelLocking.PORT + " is blocked between this node and " + nodes
                     + "; open it in both directions";
             case RECOVERY -> "the kernel of " + nodes + " has not finished its recovery";
+            case JOURNAL -> "GFS2 has not replayed a journal";
         };
     }
 }

@@ -10,6 +10,8 @@ import org.quorate.time.Moment;
 final class RecoveryWatch {
     /** Kernels that reach each other do so in milliseconds. The roll call takes several rounds more. */
     private static final Duration CONNECTING_LIMIT = Duration.ofSeconds(5);
+    /** A replay takes seconds. One never begins on a node that was mounted before the journal was added. */
+    private static final Duration REPLAY_LIMIT = Duration.ofSeconds(60);
 
     private final String lockspace;
     private final ControllerContext context;
@@ -19,6 +21,8 @@ final class RecoveryWatch {
     private Optional<KernelEvent.RecoveryRead> reading = Optional.empty();
     /** Whether the lockspace runs, and its recovery is not known to be over. */
     private boolean underWay;
+    /** When the latest readings began to say that GFS2 waits for a replay; empty unless they still do. */
+    private Optional<Moment> replaying = Optional.empty();
     /** Whether a reading has been ordered and has not come. */
     private boolean asked;
     /** The number of starts so far, which tells the readings of the latest from earlier ones. */
@@ -38,10 +42,11 @@ final class RecoveryWatch {
     void stopped() {
         underWay = false;
         reading = Optional.empty();
+        replaying = Optional.empty();
     }
 
     void look() {
-        if (underWay && !asked) {
+        if (freezesFiles() && !asked) {
             asked = true;
             context.add(new KernelEffect.ReadRecovery(lockspace, starts));
         }
@@ -49,14 +54,25 @@ final class RecoveryWatch {
 
     void read(KernelEvent.RecoveryRead read) {
         asked = false;
-        if (underWay && read.start() == starts) {
+        if (freezesFiles() && read.start() == starts) {
             reading = Optional.of(read);
-            underWay = read.stage() != RecoveryStage.DONE;
+            underWay = read.stage().compareTo(RecoveryStage.REPLAYING) < 0;
+            replaying = replaying.or(() -> Optional.of(context.now()))
+                    .filter(_ -> read.stage() == RecoveryStage.REPLAYING);
         }
     }
 
+    /** Whether the kernel rebuilds its locks. A replay does not count, because it may need a node that has to join. */
     boolean isUnderWay() {
         return underWay;
+    }
+
+    boolean freezesFiles() {
+        return underWay || replaying.isPresent();
+    }
+
+    boolean isReplayOverdue() {
+        return replaying.filter(since -> since.plus(REPLAY_LIMIT).isBefore(context.now())).isPresent();
     }
 
     /** The other node that the kernel waits for, if it is known. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -28,12 +29,14 @@ public final class KernelFiles {
     private final Path configuration;
     private final Path cluster;
     private final Path lockspaces;
+    private final Path fileSystems;
 
     /** The files below a root directory. */
     public KernelFiles(Path root) {
         configuration = root.resolve("sys/kernel/config/dlm");
         cluster = configuration.resolve("cluster");
         lockspaces = root.resolve("sys/kernel/dlm");
+        fileSystems = root.resolve("sys/fs/gfs2");
     }
 
     /** Whether the module is loaded, and configfs is mounted. */
@@ -138,9 +141,24 @@ public final class KernelFiles {
     KernelEvent.RecoveryRead readRecovery(KernelEffect.ReadRecovery order) throws IOException {
         int status = read(control(order.lockspace(), "recover_status"), 16);
         var stage = status == 0 ? RecoveryStage.CONNECTING
-                : (status & DLM_RS_DONE) == 0 ? RecoveryStage.REBUILDING : RecoveryStage.DONE;
+                : (status & DLM_RS_DONE) == 0 ? RecoveryStage.REBUILDING
+                : awaitsReplay(order.lockspace()) ? RecoveryStage.REPLAYING : RecoveryStage.DONE;
         return new KernelEvent.RecoveryRead(order.lockspace(), order.start(), stage,
                 read(control(order.lockspace(), "recover_nodeid"), 10));
+    }
+
+    /** GFS2 has its state under CLUSTER:NAME. Other users of a lockspace have none, nor has a mount that fails. */
+    private boolean awaitsReplay(String lockspace) {
+        try {
+            for (var table : directoriesIn(fileSystems)) {
+                if (table.getFileName().toString().endsWith(":" + lockspace)) {
+                    return read(table.resolve("lock_module/block"), 10) != 0;
+                }
+            }
+            return false;
+        } catch (IOException | UncheckedIOException | NumberFormatException gone) {
+            return false;
+        }
     }
 
     private Path peer(NodeId node) {

@@ -16,6 +16,7 @@ import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Victim;
+import org.quorate.config.KernelLocking;
 import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
@@ -93,7 +94,7 @@ final class Controllers {
 
         private void carryOut(KernelEffect effect) {
             switch (effect) {
-                case KernelEffect.Say(long number, var message) -> epoch.groupMembers(KernelLockspaces.GROUP)
+                case KernelEffect.Say(long number, var message) -> epoch.groupMembers(KernelLocking.GROUP)
                         .forEach(to -> node(to.number()).tell(new KernelEvent.Told(number, id, message)));
                 case KernelEffect.Confirm(var then) -> tell(then);
                 case KernelEffect.ReadRecovery(var name, long start) ->
@@ -145,7 +146,7 @@ final class Controllers {
     /** Gives these members an epoch, which is quorate unless there is only one. */
     void install(List<Integer> members, List<Integer> victims) {
         var epoch = new Epoch(++epochs, members.stream().map(number -> new Member(new NodeId(number), nameOf(number),
-                node(number).incarnation, 1, 1, new TreeMap<>(Map.of(KernelLockspaces.GROUP, 1L)),
+                node(number).incarnation, 1, 1, new TreeMap<>(Map.of(KernelLocking.GROUP, 1L)),
                 List.of("10.0.0." + number), 0)).toList(), members.size() > 1, 2, members.size(), List.of(), List.of(),
                 victims.stream().map(number -> new Victim(new NodeId(number), nameOf(number), epochs)).toList());
         for (var node : members.stream().map(this::node).toList()) {

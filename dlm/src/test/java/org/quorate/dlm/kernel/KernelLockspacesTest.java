@@ -111,6 +111,34 @@ class KernelLockspacesTest {
     }
 
     @Test
+    void aReplayFreezesTheFilesAndIsOverdueAfterAMinute() {
+        givenMounts(1, 2, 3);
+        cluster.node(1).recovery = RecoveryStage.REPLAYING;
+        cluster.install(List.of(1, 2), List.of());
+
+        cluster.pass(59);
+        assertThat(status(1).waits()).isEqualTo(KernelStatus.Wait.RECOVERY);
+        cluster.pass(3);
+        assertThat(status(1).waits()).isEqualTo(KernelStatus.Wait.JOURNAL);
+
+        cluster.node(1).recovery = RecoveryStage.DONE;
+        cluster.pass(1);
+        assertThat(status(1).isFrozen()).isFalse();
+    }
+
+    /** A spectator's mount waits for a node that may write. */
+    @Test
+    void aReplayHoldsUpNoMount() {
+        cluster.node(1).recovery = RecoveryStage.REPLAYING;
+        givenMounts(1);
+
+        mount(2);
+        cluster.pass(1);
+
+        assertThat(cluster.takeWrites()).contains("2 answers DONE");
+    }
+
+    @Test
     void anEpochThatChangesNoMemberTouchesNothing() {
         givenMounts(1, 2);
 

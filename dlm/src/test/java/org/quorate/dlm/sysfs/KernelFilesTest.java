@@ -40,6 +40,20 @@ class KernelFilesTest {
                 .isEqualTo(new KernelEvent.RecoveryRead("files", 3, stage, 12));
     }
 
+    @ParameterizedTest
+    @CsvSource({"shop:files, 1, REPLAYING", "shop:files, 0, DONE", "shop:oldfiles, 1, DONE"})
+    void gfs2SaysWhetherItWaitsForAReplay(String table, String block, KernelEvent.RecoveryStage stage)
+            throws IOException {
+        var folder = lockspace("files", "7");
+        Files.writeString(folder.resolve("recover_status"), "55\n");
+        Files.writeString(folder.resolve("recover_nodeid"), "1\n");
+        Files.writeString(Files.createDirectories(root.resolve("sys/fs/gfs2/" + table + "/lock_module"))
+                .resolve("block"), block + "\n");
+
+        assertThat(new KernelFiles(root).readRecovery(new KernelEffect.ReadRecovery("files", 3)).stage())
+                .isEqualTo(stage);
+    }
+
     @Test
     void aMountWithANameThatIsNoTextGetsItsAnswer() throws IOException {
         var folder = lockspace("caf%E9%0A", "0");

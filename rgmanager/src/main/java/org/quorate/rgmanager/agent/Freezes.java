@@ -41,8 +41,9 @@ public record Freezes(Supplier<Optional<KernelStatus>> status) {
         }
     }
 
+    /** An overdue replay excuses nothing, since a stop that fails and a reboot are its only cure. */
     boolean isFrozen() {
-        return lockspaces().stream().anyMatch(KernelStatus.Lockspace::isFrozen);
+        return lockspaces().stream().anyMatch(one -> one.isFrozen() && one.waits() != KernelStatus.Wait.JOURNAL);
     }
 
     /** When a lockspace last began to run or to wait, if that was after this moment. */

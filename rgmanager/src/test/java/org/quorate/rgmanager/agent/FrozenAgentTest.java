@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
@@ -97,9 +98,10 @@ class FrozenAgentTest {
         assertThat(end(ended).cause()).isEqualTo(Cause.TIMED_OUT);
     }
 
-    @Test
-    void aMountThatWaitsFreezesNothing() throws Exception {
-        report(Role.JOINING, Wait.PORT);
+    @ParameterizedTest
+    @CsvSource({"JOINING, PORT", "MEMBER, JOURNAL"})
+    void aMountThatWaitsAndAnOverdueReplayExcuseNothing(Role role, Wait wait) throws Exception {
+        report(role, wait);
         assertThat(end(start(HANG, call("status", LIMIT))).cause()).isEqualTo(Cause.TIMED_OUT);
     }
 

@@ -124,6 +124,17 @@ class ClusterFsAgentTest {
         assertThat(folder.resolve("calls")).content().startsWith("mount -t " + type + " " + passed + " /dev/");
     }
 
+    /** The stand-in for mount ignores the options, as the kernel does beside an earlier mount. */
+    @ParameterizedTest
+    @CsvSource({"noatime, true", "errors=withdraw, false"})
+    void aMountWithoutThePanicGetsAWarning(String options, boolean warned) {
+        disk.rewrite("gfs2");
+        attributes.put("options", options);
+        for (String start : List.of(agent("start").output(), agent("start").output())) {
+            assertThat(start.contains("mounted here without errors=panic")).as(start).isEqualTo(warned);
+        }
+    }
+
     @Test
     void waitsUntilALivingDlmdServesTheKernel() throws IOException {
         disk.rewrite("gfs2");

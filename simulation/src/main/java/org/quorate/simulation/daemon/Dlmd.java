@@ -18,6 +18,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
+import org.quorate.config.KernelLocking;
 import org.quorate.dlm.core.LockDaemon;
 import org.quorate.dlm.core.Tuning;
 import org.quorate.dlm.core.message.GroupMessage;
@@ -25,7 +26,6 @@ import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.kernel.KernelEvent;
-import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.dlm.kernel.KernelMessage;
 import org.quorate.simulation.kernel.Kernels.ControllerDefect;
 import org.quorate.simulation.world.LocalConnection;
@@ -118,7 +118,7 @@ final class Dlmd {
             case CmanEvent.Delivered(var group, var epoch, var from, var payload) when group.equals(GROUP) ->
                     on(new LockEvent.Told(epoch, from, (GroupMessage) node.site().unpack(payload)));
             case CmanEvent.Delivered(var group, var epoch, var from, var payload)
-                    when group.equals(KernelLockspaces.GROUP) -> on(new LockEvent.Kernel(
+                    when group.equals(KernelLocking.GROUP) -> on(new LockEvent.Kernel(
                             new KernelEvent.Told(epoch, from, (KernelMessage) node.site().unpack(payload))));
             case CmanEvent.Delivered _, CmanEvent.ConfigurationActive _ -> { }
         }

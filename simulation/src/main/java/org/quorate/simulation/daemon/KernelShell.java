@@ -3,10 +3,10 @@ package org.quorate.simulation.daemon;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.config.KernelLocking;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
-import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.simulation.kernel.Kernels;
 import org.quorate.simulation.kernel.Kernels.ControllerDefect;
 import org.quorate.simulation.kernel.SimulatedKernel;
@@ -43,7 +43,7 @@ final class KernelShell {
     void attach() {
         kernel.attach(process, this::post);
         core.accept(new LockEvent.KernelAttached());
-        cman.tell(new CmanRequest.JoinGroup(KernelLockspaces.GROUP, false));
+        cman.tell(new CmanRequest.JoinGroup(KernelLocking.GROUP, false));
     }
 
     private void post(KernelEvent event) {
@@ -72,7 +72,7 @@ final class KernelShell {
     private void write(KernelEffect.Queued order) {
         switch (order) {
             case KernelEffect.Say(long epoch, var message) ->
-                cman.tell(new CmanRequest.Send(KernelLockspaces.GROUP, epoch, 0, node.site().pack(message)));
+                cman.tell(new CmanRequest.Send(KernelLocking.GROUP, epoch, 0, node.site().pack(message)));
             case KernelEffect.Confirm(var then) -> post(then);
             case KernelEffect.RemovePeer _ when kernels.has(ControllerDefect.KEEPS_ADDRESSES) -> { }
             case KernelEffect.Queued _ -> kernel.write(order);

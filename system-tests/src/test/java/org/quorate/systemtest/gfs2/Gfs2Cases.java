@@ -19,7 +19,7 @@ import org.quorate.systemtest.kit.Violations;
 /** A power cut and an outage of the network under three writers. The logs are in {@code target/gfs2}. */
 abstract class Gfs2Cases {
     /** The check that writes comes often and has little time, so that it runs into any long freeze. */
-    private static final String SERVICES = """
+    static final String SERVICES = """
             <rm stop_failure="fence" status_poll_interval="2">
               <service name="files" instances="all">
                 <clusterfs name="files" device="/dev/shared" mountpoint="/srv/files" fstype="gfs2" %s>
@@ -54,7 +54,7 @@ abstract class Gfs2Cases {
     /** Boots a cluster whose {@code <clusterfs>} has these further attributes. */
     void boot(String attributes) throws Exception {
         build(SERVICES.formatted(attributes));
-        cluster.formatAndBoot();
+        cluster.formatAndBoot(3);
     }
 
     @AfterEach

@@ -70,11 +70,11 @@ final class Gfs2Cluster implements AutoCloseable {
                 folder.resolve("claim"), false, "node")), disk);
     }
 
-    /** Makes the file system, switches the nodes on, and waits until all write. */
-    void formatAndBoot() {
-        disk.format();
-        nodes().forEach(Blade::powerOn);
-        awaitWriting(nodes());
+    /** Makes the file system, switches on one node for each journal, and waits until those write. */
+    void formatAndBoot(int journals) {
+        disk.format(journals);
+        nodes().subList(0, journals).forEach(Blade::powerOn);
+        awaitWriting(nodes().subList(0, journals));
     }
 
     /** Gives the nodes the device /dev/shop/files, which LVM has made only in the virtual machines. */

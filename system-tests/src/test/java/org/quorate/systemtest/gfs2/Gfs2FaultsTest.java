@@ -237,6 +237,27 @@ class Gfs2FaultsTest extends Gfs2Cases {
         });
     }
 
+    /** This leaves out the remounts that the agent's message asks for. */
+    @Test
+    void aJournalThatNoSurvivorKnowsIsNamed() throws Exception {
+        build(SERVICES.formatted("force_unmount='1'"), "gfs2_jadd");
+        cluster.formatAndBoot(2);
+        three.powerOn();
+        cluster.await("the agent's message",
+                () -> cluster.text(three, "var/log/cluster/rgmanager.log").contains("it has no free journal"));
+        cluster.sh(one, "gfs2_jadd -j 1 -J 32 /srv/files; quorate service clear files node3 --keep-bans");
+        cluster.awaitWriting(cluster.nodes());
+
+        three.powerOff();
+
+        cluster.awaitFenced(three);
+        cluster.await("the overdue replay", () -> cluster.text(one, "run/cluster/dlmd.kernel").contains("JOURNAL"));
+        assertThat(one.run(Duration.ofMinutes(1), "quorate", "check").out()).contains("added after its mount");
+        cluster.nodes().forEach(Blade::powerOff);
+        cluster.nodes().forEach(Blade::powerOn);
+        cluster.judge();
+    }
+
     /** Follows the recipe, with a smaller volume and without systemd. */
     @Test
     void aSharedVolumeGroupSurvivesAPowerCut() throws Exception {

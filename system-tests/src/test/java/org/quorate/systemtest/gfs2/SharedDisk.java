@@ -26,10 +26,10 @@ record SharedDisk(LoopDevice device, Path tools) implements AutoCloseable {
         return new SharedDisk(device, tools);
     }
 
-    /** Makes the GFS2 {@code shop:files} with three small journals. */
-    void format() {
+    /** Makes the GFS2 {@code shop:files} with small journals. */
+    void format(int journals) {
         Output.of(LIMIT, List.of(tools + "/mkfs.gfs2", "-q", "-O", "-K", "-p", "lock_dlm", "-t", "shop:files",
-                "-j", "3", "-J", "8", device.path().toString())).text();
+                "-j", Integer.toString(journals), "-J", "8", device.path().toString())).text();
     }
 
     /** The first logical volume, which LVM puts behind 1 MiB of metadata. */
