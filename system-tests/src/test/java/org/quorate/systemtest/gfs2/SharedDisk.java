@@ -17,7 +17,7 @@ record SharedDisk(LoopDevice device, Path tools) implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Pattern PROGRESS = Pattern.compile("Initializing fsck|Validating resource group index\\."
             + "|Level 1 resource group check: .*|\\(level 1 passed\\)|Starting \\w+|Reconciling bitmaps\\."
-            + "|\\w+ completed in .*");
+            + "|\\w+ completed in .*|\\d+ percent complete\\.|");
 
     /** Makes an empty one. */
     static SharedDisk create(Path file, Path tools) throws Exception {
