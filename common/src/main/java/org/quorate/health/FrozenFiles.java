@@ -18,8 +18,7 @@ public record FrozenFiles(String name, List<String> nodes, long sinceMs, String 
     /** Those among the problems of a cluster. */
     public static List<FrozenFiles> of(Health health) {
         return health.problems().stream().filter(one -> one.is(ProblemKind.FILES_FROZEN))
-                .map(one -> new FrozenFiles(one.names().getFirst(), List.of(one.names().get(1).split(BETWEEN)),
-                        one.sinceMs(), waitOf(one),
+                .map(one -> new FrozenFiles(one.files(), one.frozenNodes(), one.sinceMs(), waitOf(one),
                         one.related().isEmpty() ? List.of() : List.of(one.related().getFirst().split(BETWEEN))))
                 .toList();
     }

@@ -125,6 +125,16 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         return namesOf(ProblemKind.FENCE_DEVICE_UNTESTABLE).getFirst();
     }
 
+    /** The mount point or the lockspace of a {@link ProblemKind#FILES_FROZEN}. */
+    String files() {
+        return namesOf(ProblemKind.FILES_FROZEN).getFirst();
+    }
+
+    /** The nodes of a {@link ProblemKind#FILES_FROZEN}. */
+    List<String> frozenNodes() {
+        return List.of(namesOf(ProblemKind.FILES_FROZEN).get(1).split(FrozenFiles.BETWEEN));
+    }
+
     /** Whether it says that this daemon of that node is missing or silent. */
     public boolean isOfDaemon(String daemon, String node) {
         return is(ProblemKind.DAEMON_MISSING, ProblemKind.DAEMON_HANGS) && names.equals(List.of(node, daemon));
