@@ -83,7 +83,8 @@ class KernelLockingTest {
         var now = config("c", "POWER", GFS2);
         var secondLink = config("c", "POWER<altname name='b'/>", "");
 
-        assertThat(KernelRules.dangers(now, secondLink, true)).singleElement().asString().contains("may still be in use");
+        assertThat(KernelRules.dangers(now, secondLink, true)).singleElement().asString()
+                .contains("may still be in use");
         assertThat(KernelRules.dangers(now, config("c", "POWER", ""), true)).isEmpty();
         assertThat(KernelRules.dangers(config("c", "POWER", ""), secondLink, true)).as("in a later update").hasSize(1);
         assertThat(KernelRules.dangers(secondLink, secondLink, true)).as("once it was forced").isEmpty();
