@@ -181,8 +181,10 @@ class RgmanagerTest {
         var mark = paths.runFolder().resolve("rgmanager.paused");
         start();
         awaitState(ServiceState.STARTED);
-        assertThat(new OrderClient(paths, "test").give(new ServiceOrder.HandsOff(1)).result())
-                .isEqualTo(ServiceResult.SUCCESS);
+        var orders = new OrderClient(paths, "test");
+        assertThat(orders.give(new ServiceOrder.HandsOff(1)).result()).isEqualTo(ServiceResult.SUCCESS);
+        // Until the reservation is firm, the manager keeps its locks instead.
+        assertThat(orders.awaitSettled(Duration.ofSeconds(30), _ -> { }).result()).isEqualTo(ServiceResult.SUCCESS);
         daemon.close();
         daemon = null;
         assertThat(runs()).isTrue();
