@@ -75,7 +75,7 @@ class FrozenFilesTest implements FrameServer.Handler<CcsRequest, CcsReply, CcsEv
         assertThat(report()).contains("""
                 critical: /srv is frozen on amcluster1, amcluster2 (for 10 min, seen by amcluster1)
                     Cause: the lockspace files waits for quorum
-                    Programs that need it hang until quorum returns.""");
+                    Programs that need it hang until quorum returns, and a node whose services cannot stop""");
     }
 
     @Test
