@@ -17,6 +17,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.KernelLocking;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.network.AltName;
 import org.quorate.config.placement.Amounts;
@@ -120,7 +121,7 @@ class TakesEffectTest {
                 node.methods(), node.unfence(), QuorumDiskConfig.of(config), config.logging().of("fenced"),
                 config.logging().of("rgmanager"), config.rm(), services.domains().all(), services.triggers().all(),
                 services.recipients(), services.maintained(), services.relations().checks(),
-                Amounts.capacities(config.root()),
+                Amounts.capacities(config.root()), KernelLocking.of(config).wanted(),
                 config.root().children(AcceptedWarning.ELEMENT).map(Element::attributes).toList(),
                 services.fencesAfterFailedStop(ServiceName.parse("a")));
     }
