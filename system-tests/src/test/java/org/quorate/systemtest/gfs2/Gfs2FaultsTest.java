@@ -160,7 +160,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.awaitHeldFencing();
         three.links(Links.BOTH);
 
-        cluster.await("its exit", () -> cluster.text(one, "var/log/cluster/cmand.log").contains("node3 must exit"));
+        cluster.await("its exit", () -> cluster.text(three, "var/log/cluster/cmand.log").contains("aborting"));
         cluster.releaseFencing();
         cluster.await("the reboot", () -> cluster.boots(three) > 1);
         cluster.judge();
