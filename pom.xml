@@ -39,7 +39,7 @@
 
   <properties>
     <!-- The version of Quorate. All other places take it from here. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

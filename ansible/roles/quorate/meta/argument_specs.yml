@@ -7,7 +7,7 @@ argument_specs:
         description: The cluster's name.
         required: true
       quorate_version:
-        description: The packages' version and release, such as 0.6.0-1. Changing it upgrades the cluster.
+        description: The packages' version and release, such as 0.7.0-1. Changing it upgrades the cluster.
         required: true
       quorate_group:
         description: The inventory group of all nodes.

@@ -19,8 +19,10 @@ public final class Releases {
     public static final String FOURTH = "75eab6d6";
     /** The commit of 0.5.0. */
     public static final String FIFTH = "72189349";
+    /** The commit of 0.6.0. */
+    public static final String SIXTH = "b9f518ce";
     /** The last release, which today's build must stay compatible with. It moves at each release. */
-    public static final String LAST = FIFTH;
+    public static final String LAST = SIXTH;
 
     private static final int TOO_SHORT = 3;
 

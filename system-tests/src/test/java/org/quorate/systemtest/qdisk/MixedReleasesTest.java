@@ -112,7 +112,7 @@ class MixedReleasesTest {
         cluster.install("");
         var old = List.of(network.a(), network.b());
         DiskCluster.use(network.a(), Releases.tree(Releases.FOURTH));
-        DiskCluster.use(network.b(), Releases.tree(Releases.LAST));
+        DiskCluster.use(network.b(), Releases.tree(Releases.FIFTH));
         cluster.boot(old);
         var lostQuorum = inquorateEpochs(old);
         var upgraded = network.c();
@@ -134,7 +134,7 @@ class MixedReleasesTest {
 
         // As the message says: one release at a time.
         DiskCluster.shutDown(network.a());
-        DiskCluster.use(network.a(), Releases.tree(Releases.LAST));
+        DiskCluster.use(network.a(), Releases.tree(Releases.FIFTH));
         cluster.boot(List.of(network.a()));
         cluster.boot(List.of(upgraded));
         assertThat(upgraded.inRun("cmand.refused")).doesNotExist();
