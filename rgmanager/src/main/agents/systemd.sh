@@ -1,6 +1,8 @@
 #!/bin/sh
 # systemd: a unit of systemd as part of a service. systemd starts and stops it, rgmanager says where.
-case $0 in */*) . "${0%/*}/ocf-shellfuncs" ;; *) . ./ocf-shellfuncs ;; esac
+case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
+. "$here/ocf-shellfuncs"
+. "$here/unit-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -23,7 +25,8 @@ meta_data() {
     </parameter>
   </parameters>
   <actions>
-    <!-- systemd has limits of its own for each unit, TimeoutStartSec and TimeoutStopSec, by default below these. -->
+    <!-- systemd has limits of its own for each unit, TimeoutStartSec and TimeoutStopSec, by default below these.
+      What still runs shortly before the stop's timeout is killed. -->
     <action name="start" timeout="120"/>
     <action name="stop" timeout="120"/>
     <action name="status" interval="10s" timeout="10"/>
@@ -49,7 +52,7 @@ validate() {
         *.*) ;;
         *) unit=$unit.service ;;
     esac
-    order=/run/systemd/system/$unit.d/quorate.conf
+    given=$unit
     name_record "systemd:$unit"
     if ! command -v systemctl > /dev/null; then
         ocf_log err "there is no systemctl on this node; units need systemd"
@@ -57,80 +60,119 @@ validate() {
     fi
 }
 
-# recall: unit may be an alias, which can be removed while the unit runs. The start has recorded its real name.
+# recall: reads what was last seen running. The record's first line is the unit's real name, because an alias can be
+# removed while the unit runs. Each further line is "ROLE UNIT RESTARTS", with systemd's count of its own restarts.
 recall() {
-    recorded=''
-    read -r recorded 2> /dev/null < "$record"
-    unit=${recorded:-$unit}
+    recorded='' known_units='' counts=' '
+    [ -e "$record" ] || return 0
+    {
+        read -r recorded
+        unit=${recorded:-$unit}
+        while read -r role id restarts; do
+            recorded="$recorded
+$role $id $restarts"
+            counts="$counts$id/$restarts "
+            [ "$role" = root ] || known_units="$known_units $role:$id"
+        done
+    } < "$record"
 }
 
-# remember: records the real name, if unit is an alias.
 remember() {
-    [ "${id:-$unit}" = "$unit" ] || write_record "$id"
+    read_root
+    lines=$id
+    for_family note_unit
+    [ "$lines" = "${recorded:-}" ] || write_record "$lines"
 }
 
-# find_state: sets id, load, active, sub, result and tasks to what systemd says of the unit, and names its main process.
-# Fails with the agent's exit status when systemd does not answer: for a moment it answers nobody, when it starts anew
-# because it was updated. With the argument "promptly", a node that was booted without systemd is asked only once.
+note_unit() {
+    is_down || [ "$kind" = job ] || lines="$lines
+$role $id $restarts"
+}
+
+# find_state: finds the unit's family, and reads the unit's own values. Fails with the agent's exit status when systemd
+# does not answer.
 find_state() {
-    id='' load='' active='' sub='' result='' tasks=''
-    for pause in 0.1 0.2 0.5 1 2 4 ''; do
-        answer=$(systemctl show -p Id -p LoadState -p ActiveState -p SubState -p Result -p TasksCurrent -p MainPID \
-            -- "$unit" 2>&1) && break
-        [ "${1:-}" != promptly ] || [ -d /run/systemd/system ] || break
-        [ -z "$pause" ] || sleep "$pause"
-    done
-    while IFS='=' read -r property value; do
-        case $property in
-            Id) id=$value ;;
-            LoadState) load=$value ;;
-            ActiveState) active=$value ;;
-            SubState) sub=$value ;;
-            Result) result=$value ;;
-            TasksCurrent) tasks=$value ;;
-            MainPID) main_process "$value" ;;
-        esac
-    done <<TEXT
-$answer
-TEXT
-    [ -n "$active" ] && return
+    if find_family "$unit" "${known_units:-}" && [ -n "$family" ]; then
+        read_root
+        return
+    fi
     ocf_log err "cannot get the state of $unit from systemd: $answer"
     # sd_booted(3): without this directory, the node was not booted with systemd.
     [ -d /run/systemd/system ] || return "$OCF_ERR_INSTALLED"
     return "$OCF_ERR_GENERIC"
 }
 
-# tell VERB [OPTION]: has systemd do it, and waits. A systemd that restarts meanwhile keeps the job but drops the client,
-# so it is asked again.
+# name_main_process: the unit's own, or else the first of its members'.
+name_main_process() {
+    [ "$pid" != 0 ] && [ "$kind" != job ] && [ "$kind" != once ] || return 0
+    main_process "$pid"
+    return 1
+}
+
+# tell COMMAND...: runs a systemctl command, which waits for its jobs. A systemd that restarts meanwhile keeps the jobs
+# but drops the client, so it is asked again.
 tell() {
-    complaint=$(systemctl "$@" -- "$unit" 2>&1) && return
+    complaint=$("$@" 2>&1) && return
     case $complaint in
-        *onnect*) find_state && complaint=$(systemctl "$@" -- "$unit" 2>&1) ;;
+        *onnect*) ask_systemd -p Id -- "$unit" && complaint=$("$@" 2>&1) ;;
         *) return 1 ;;
     esac
 }
 
-# explain: the last lines of the unit's own journal, for whoever reads ours.
+# explain: what the program of the unit that was last read has printed in this run, and then what systemd says of it.
+# The program's lines have no level, so rgmanager picks those that sound like the cause. systemd's are only for the log.
 explain() {
     command -v journalctl > /dev/null || return 0
-    journalctl -q --no-pager -n 5 -o cat -u "$unit" < /dev/null 2> /dev/null | while IFS= read -r line; do
-        ocf_log err "$unit: $line"
-    done
+    timeout 1 journalctl --sync
+    own=$(read_journal 10 "_SYSTEMD_INVOCATION_ID=$invocation")
+    # After a restart by systemd, it is the run before that has failed.
+    [ -n "$own" ] || [ "$restarts" = 0 ] || own=$(read_journal 10 -b "_SYSTEMD_UNIT=$id")
+    [ -z "$own" ] || printf '%s\n' "$own" | while IFS= read -r line; do printf '%s: %s\n' "$id" "$line"; done >&3
+    read_journal 5 -b "UNIT=$id" _PID=1 | while IFS= read -r line; do ocf_log info "systemd: $line"; done 2>&3
+} 3>&2 2> /dev/null
+
+# read_journal LINES MATCH...
+read_journal() {
+    timeout 2 journalctl -q --no-pager -o cat -n "$@" < /dev/null
 }
 
-# hold: a machine that shuts down stops all its units at once. This one waits for rgmanager, which stops it in its turn,
-# after what needs it. Call it after the start: with this order, a start would wait for a stopping rgmanager, and
+# Drop-ins apply in the order of their names, and this one must come after an administrator's.
+DROP_IN=zz-quorate.conf
+
+# hold: gives the family's units a drop-in. A machine that shuts down stops all its units at once, but these wait for
+# rgmanager, which stops them in their turn. And systemd does not restart them, because recovery is up to rgmanager,
+# which counts the failures. Call it after the start: with this order, a start would wait for a stopping rgmanager, and
 # rgmanager for the start.
 hold() {
-    [ ! -e "$order" ] || return 0
-    mkdir -p "${order%/*}" && printf '[Unit]\nBefore=rgmanager.service\n' > "$order" && systemctl daemon-reload ||
+    changed=''
+    for_family hold_unit && { [ -z "$changed" ] || systemctl daemon-reload; } ||
         ocf_log warning "$unit may stop in the wrong order when this node shuts down"
 }
 
-# release: its turn has come, and rgmanager waits for it.
+hold_unit() {
+    set -- "/run/systemd/system/$id.d"
+    [ ! -e "$1/$DROP_IN" ] && [ "$kind" != job ] || return 0
+    ! is_down || [ "$role" = served ] || return 0
+    changed=yes
+    mkdir -p "$1" && {
+        printf '[Unit]\nBefore=rgmanager.service\n'
+        case $id in *.service) printf '[Service]\nRestart=no\nRestartForceExitStatus=\n' ;; esac
+    } > "$1/$DROP_IN"
+}
+
+# release: their turn has come, and rgmanager waits for them. Release 0.6.0 wrote quorate.conf, under the given name.
 release() {
-    [ -e "$order" ] || return 0
-    rm "$order" && systemctl daemon-reload
+    drop_ins=''
+    for_family find_drop_ins
+    id=$given && find_drop_ins
+    # shellcheck disable=SC2086 # names of units have no spaces
+    [ -z "$drop_ins" ] || { rm -f $drop_ins && systemctl daemon-reload; }
+}
+
+find_drop_ins() {
+    for file in "/run/systemd/system/$id.d/$DROP_IN" "/run/systemd/system/$id.d/quorate.conf"; do
+        [ ! -e "$file" ] || drop_ins="$drop_ins $file"
+    done
 }
 
 # wanted_at_boot UNIT: whether something that starts at boot pulls it in, directly or through others. A socket, timer
@@ -170,12 +212,14 @@ find_starter() {
     visited='' parent='' link=''
     enablement=$(systemctl is-enabled -- "$unit" 2> /dev/null)
     wanted_at_boot "$unit" || [ "$enablement" = enabled ] || return 1
+    set +f
     for place in $(systemctl show --value -p UnitPath); do
         # The link may be below an alias of the parent, such as default.target.
         for file in "$place/$parent".*/"${id:-$unit}" "$place"/*.target.*/"${id:-$unit}"; do
             [ ! -L "$file" ] || link=${link:-$file}
         done
     done
+    set -f
 }
 
 # stays_off_at_boot: fails with a message if the unit would start outside the cluster.
@@ -204,7 +248,8 @@ stays_off_at_boot() {
 }
 
 check_needs() {
-    find_state promptly 2> /dev/null || {
+    promptly=yes
+    find_state 2> /dev/null || {
         [ $? -eq "$OCF_ERR_INSTALLED" ] || cannot_tell
         lacks 'running systemd' || return
     }
@@ -215,6 +260,42 @@ check_needs() {
     esac
 }
 
+# is_healthy: whether a unit of the family is as it should be while the resource runs. Sets fault if it is not.
+is_healthy() {
+    fault="$id is $active ($sub, $result)"
+    [ "$role" != trigger ] && [ "$kind" != job ] || return 0
+    case $sub in auto-restart*) return 1 ;; esac
+    case ${counts:-} in
+        *" $id/"*)
+            count=${counts#*" $id/"}
+            # Until the drop-in applies, systemd may be faster than the check.
+            if [ "$restarts" -gt "${count%% *}" ]; then
+                fault="$id has failed, and systemd has restarted it"
+                return 1
+            fi
+            watched=yes
+            ;;
+        # A member that was added since the start need not run yet.
+        *" $unit/"*) watched='' ;;
+        *) is_pulled && [ "$load" = loaded ] && watched=yes || watched='' ;;
+    esac
+    ! is_running && [ "$active" != activating ] || return 0
+    [ "$role" != root ] || return 1
+    [ -n "$watched" ] || [ "$role" = served ] || return 0
+    # Only a steady member that the start pulls in may not end even in good order.
+    [ "$result" = success ] && { [ "$kind" != steady ] || ! is_pulled; }
+}
+
+# is_settled: whether systemd has finished starting a unit of the family.
+is_settled() {
+    ! is_pulled || [ "$kind" = job ] || [ "$job" = - ]
+}
+
+# reset_failure: the mark of an old failure would count as a new one.
+reset_failure() {
+    [ "$active" != failed ] || systemctl reset-failed -- "$id" > /dev/null 2>&1 || :
+}
+
 start() {
     find_state || return
     if [ "$load" != loaded ]; then
@@ -222,110 +303,186 @@ start() {
         return "$OCF_ERR_INSTALLED"
     fi
     stays_off_at_boot || return "$OCF_ERR_CONFIGURED"
-    remember
-    case $active in
-        active | reloading | refreshing)
-            hold
-            ocf_log info "$unit is already active"
-            return "$OCF_SUCCESS"
-            ;;
-    esac
+    if is_running && for_family is_healthy; then
+        take_over
+        ocf_log info "$unit is already active"
+        return "$OCF_SUCCESS"
+    fi
+    read_root
+    # For the stop that follows a failed start.
+    [ "$id" = "$unit" ] || write_record "$id"
+    for_family reset_failure
     # The default mode would cancel a pending shutdown.
-    if ! tell start --job-mode=fail; then
+    if ! tell systemctl start --job-mode=fail -- "$unit"; then
         ocf_log err "cannot start $unit: $complaint"
-        explain
+        find_state && { for_family has_not_failed && read_root; explain; }
         return "$OCF_ERR_GENERIC"
     fi
+    # systemctl waits only for the members that are ordered before the unit.
+    while find_state || return "$OCF_ERR_GENERIC"; ! for_family is_settled; do
+        sleep 0.1
+    done
     # A unit without RemainAfterExit may have done its work and be gone: that is no service to watch.
-    find_state || return "$OCF_ERR_GENERIC"
-    if [ "$active" != active ]; then
-        ocf_log err "$unit did not start: it is $active ($sub, $result)"
+    if ! for_family is_healthy; then
+        [ "$role" != root ] || fault="it is $active ($sub, $result)"
+        ocf_log err "$unit did not start: $fault"
         explain
         return "$OCF_ERR_GENERIC"
     fi
-    hold
+    take_over
     ocf_log info "started $unit"
 }
 
-stop() {
-    recall
-    find_state || return
-    release
-    case $load:$active in
-        # systemd refuses to stop these, and has nothing to stop.
-        not-found:inactive | error:inactive | bad-setting:inactive) ;;
-        *)
-            if ! tell stop; then
-                ocf_log err "cannot stop $unit: $complaint"
-                explain
-                return "$OCF_ERR_GENERIC"
-            fi
-            ;;
-    esac
-    find_state || return "$OCF_ERR_GENERIC"
-    case $active in
-        inactive) ;;
-        # What systemd had to kill is gone too; the mark it leaves would be in the way of nothing but a reader.
-        failed) systemctl reset-failed -- "$unit" > /dev/null 2>&1 || : ;;
-        *)
-            ocf_log err "$unit did not stop: it is $active ($sub)"
-            return "$OCF_ERR_GENERIC"
-            ;;
-    esac
-    await_end || return "$OCF_ERR_GENERIC"
-    remove_record
+has_not_failed() {
+    [ "$result" = success ]
 }
 
-has_tasks() {
-    # The number is what older ones say for none.
-    case $tasks in
-        '' | 0 | *[!0-9]* | 18446744073709551615) return 1 ;;
-    esac
-}
-
-# await_end: until none of the unit's processes is left. systemd gives up on those that it must not kill: a database
-# that takes long to shut down often has SendSIGKILL=no.
-await_end() {
-    for wait in 0.1 0.2 0.5 1 2 ''; do
-        find_state || return
-        has_tasks || return 0
-        [ -z "$wait" ] || sleep "$wait"
-    done
-    ocf_log err "$unit has been stopped, but its processes are still running: $tasks"
-    return 1
+# take_over: the family is healthy, and is the cluster's from now on.
+take_over() {
+    remember
+    hold
+    for_family name_main_process || :
 }
 
 status() {
     recall
     find_state || return
-    case $active:$sub in
-        active:* | reloading:* | refreshing:*)
-            remember
-            # The cluster may have adopted it without a start.
-            [ ! -d /run/systemd/system ] || hold
-            return "$OCF_SUCCESS"
-            ;;
-        # systemd restarts by Restart= what has just failed: recovery is rgmanager's, who counts restarts.
-        activating:auto-restart*) ;;
-        activating:*) return "$OCF_SUCCESS" ;;
-    esac
-    ocf_log err "$unit is $active ($sub, $result)"
+    if ! for_family is_healthy; then
+        ocf_log err "$fault"
+        explain
+        return "$OCF_NOT_RUNNING"
+    fi
+    # The cluster may have adopted it without a start.
+    take_over
+}
+
+stop() {
+    recall
+    find_state || return
+    set_deadline
+    release
+    # Until its trigger has stopped, a unit may start again, and a socket may add instances.
+    stop_units is_trigger && stop_units true || return "$OCF_ERR_GENERIC"
+    if ! for_family has_ended; then
+        end_processes || return "$OCF_ERR_GENERIC"
+    fi
+    for_family reset_failure
+    remove_record
+}
+
+# set_deadline: sets deadline to the uptime at which the family is killed, early enough for the stop to end in time. It
+# is empty if rgmanager does not tell the timeout.
+set_deadline() {
+    set -- "${OCF_RESKEY_RGMANAGER_meta_timeout:-120}"
+    deadline=''
+    is_number "$1" && [ "$1" -gt 0 ] || return 0
+    read_clock
+    deadline=$((now + ($1 > 20 ? $1 - 10 : ($1 + 1) / 2)))
+}
+
+read_clock() {
+    IFS=. read -r now _ < /proc/uptime
+}
+
+is_trigger() {
+    case $id in *.socket | *.timer | *.path | *.automount) return 0 ;; esac
+    return 1
+}
+
+# stop_units TEST: has systemd stop the units that pass the test, waits until the deadline at most, and looks again.
+stop_units() {
+    chosen=''
+    for_family choose "$1"
+    [ -n "$chosen" ] || return 0
+    read_clock
+    # shellcheck disable=SC2086 # names of units have no spaces
+    tell ${deadline:+timeout $((deadline > now ? deadline - now : 1))} systemctl stop -- $chosen
+    find_state || return
+    for_family is_stopping && return
+    ocf_log err "cannot stop $id: ${complaint:-it is $active ($sub)}"
     explain
-    return "$OCF_NOT_RUNNING"
+    return 1
+}
+
+choose() {
+    "$1" || return 0
+    # systemd forgets the relatives of a stopped unit.
+    [ "$role" = root ] || known_units="$known_units $role:$id"
+    is_down && [ "$job" = - ] || chosen="$chosen $id"
+}
+
+# is_stopping: fails for a chosen unit whose stop systemd has refused or cancelled.
+is_stopping() {
+    case "$chosen " in *" $id "*) is_down || [ "$active" = deactivating ] || [ "$job" != - ] ;; esac
+}
+
+has_ended() {
+    is_down && ! is_populated
+}
+
+is_empty() {
+    ! is_populated
+}
+
+# end_processes: ends what systemd has left. It leaves processes alone by KillMode= and SendSIGKILL=, and may wait for
+# longer than the cluster can. Those of a stopped unit get a second, SIGTERM, and the unit's TimeoutStopSec up to 30 s.
+end_processes() {
+    case $patience in [1-9]s | [12][0-9]s) grace=${patience%s} ;; *ms) grace=1 ;; *) grace=30 ;; esac
+    if ! await_empty 1; then
+        for_family send TERM
+        await_empty "$grace" || for_family send KILL
+    fi
+    # A unit may run further commands of its stop. SIGKILL does not end a process that waits for a dead disk.
+    for pause_after_kill in 0.05 0.1 0.2 0.5 1 1 1 1 ''; do
+        find_state || return
+        for_family has_ended && return
+        [ -n "$pause_after_kill" ] || break
+        sleep "$pause_after_kill"
+        for_family send KILL
+    done
+    if is_populated; then
+        ocf_log err "$id has been killed, but its processes are still running: $(list_processes | xargs)"
+    else
+        ocf_log err "$id did not stop: it is $active ($sub)"
+    fi
+    return 1
+}
+
+# await_empty SECONDS: until no process of the family is left. Fails after that time, or at the deadline.
+await_empty() {
+    ticks=$(($1 * 10))
+    until for_family is_empty; do
+        read_clock
+        [ "$ticks" -gt 0 ] && [ "$now" -lt "${deadline:-$((now + 1))}" ] || return
+        ticks=$((ticks - 1))
+        sleep 0.1
+    done
+}
+
+send() {
+    is_populated || return 0
+    ocf_log warning "$id still has processes after its stop; sending SIG$1 to $(list_processes | xargs)"
+    signal_group "$1" || :
+}
+
+# is_unused: whether a unit of the family shows no sign of the resource.
+is_unused() {
+    [ "$role" = trigger ] || has_ended
 }
 
 probe() {
-    find_state promptly 2> /dev/null || {
+    promptly=yes
+    find_state 2> /dev/null || {
         [ $? -eq "$OCF_ERR_INSTALLED" ] || cannot_tell
         return "$OCF_NOT_RUNNING"
     }
-    case $active:$sub in
-        inactive:* | failed:* | maintenance:*)
-            has_tasks || return "$OCF_NOT_RUNNING"
-            seen "$PROBE_MISPLACED" "$unit is $active, but its processes are still running"
-            ;;
-        activating:auto-restart* | deactivating:*) seen "$PROBE_MISPLACED" "$unit is $active ($sub)" ;;
-    esac
+    if is_down; then
+        ! for_family is_unused || return "$OCF_NOT_RUNNING"
+        ! is_down || seen "$PROBE_MISPLACED" "$id is $active, but its processes are still running"
+        seen "$PROBE_MISPLACED" "$id is $active without $unit"
+    fi
+    for_family is_healthy || seen "$PROBE_MISPLACED" "$id is $active ($sub)"
+    read_root
     # A start would refuse these.
     [ "$load" = loaded ] || seen "$PROBE_MISPLACED" "$unit is $active, but $load"
     ! find_starter || seen "$PROBE_MISPLACED" "$unit is $active, and starts at boot"

@@ -1,16 +1,10 @@
 package org.quorate.rgmanager.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,74 +13,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.rgmanager.agents.Program.Outcome;
 
-/**
- * The agent {@code systemd} with a real systemd: the first process of namespaces of its own, which knows the units of
- * this test and no others and can change nothing on the machine.
- */
+/** The agent {@code systemd} with a real systemd, and units that stand alone. */
 @Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("systemd")
 @Tag("system")
 class SystemdAgentTest {
-    private static final Path SYSTEMD = Path.of("/usr/lib/systemd/systemd");
-    private static final Map<String, String> PATH = Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-    private static final String BOOT = """
-            set -e
-            mount --make-rprivate /
-            mount -t proc proc /proc
-            mount -t tmpfs tmpfs /run
-            mkdir -p /run/units /run/agents /run/systemd/system
-            mkdir /run/systemd/system-generators
-            for folder in /usr/lib /etc; do
-                folder=$folder/systemd/system-generators
-                [ ! -d $folder ] || mount -t tmpfs tmpfs $folder
-            done
-            cp "$1"/* /run/agents
-            for target in sysinit basic shutdown boot; do
-                printf '[Unit]\\nDefaultDependencies=no\\n' > /run/units/$target.target
-            done
-            mount -o remount,bind,ro /
-            for folder in /tmp /var/tmp /var/log /var/lib; do mount -t tmpfs tmpfs $folder; done
-            exec env -i container=test SYSTEMD_UNIT_PATH=/run/units:/run/systemd/generator \\
-                PATH=/usr/sbin:/usr/bin:/sbin:/bin \\
-                /usr/lib/systemd/systemd --system --unit=boot.target --log-target=null --show-status=0
-            """;
-
     @TempDir
     private Path folder;
-    private Process namespaces;
-    private long systemd;
+    private LoneSystemd systemd;
 
     @BeforeEach
     void boot() throws IOException {
-        assumeTrue(Files.isExecutable(SYSTEMD) && Namespace.isRoot(), "needs systemd and root");
-        var script = Files.writeString(folder.resolve("boot.sh"), BOOT);
-        var agents = Files.createDirectory(folder.resolve("agents"));
-        for (var name : List.of("systemd.sh", "ocf-shellfuncs")) {
-            Files.copy(Program.AGENTS.resolve(name), agents.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-        }
-        namespaces = new ProcessBuilder("unshare", "--pid", "--mount", "--cgroup", "--uts", "--ipc", "--net", "--fork",
-                "--kill-child", "sh", script.toString(), agents.toString()).redirectErrorStream(true)
-                .redirectOutput(folder.resolve("boot.log").toFile()).start();
-        namespaces.getOutputStream().close();
-        Awaitility.await("systemd runs").until(() -> {
-            assumeTrue(namespaces.isAlive(), "needs namespaces in which systemd runs");
-            Optional<ProcessHandle> first = namespaces.children().findFirst();
-            first.ifPresent(process -> systemd = process.pid());
-            return first.isPresent() && run("test -S /run/systemd/private && systemctl is-system-running").output()
-                    .contains("running");
-        });
+        systemd = LoneSystemd.boot(folder, LoneSystemd.Hierarchy.UNIFIED, "");
     }
 
     @AfterEach
     void halt() {
-        if (namespaces != null) {
-            namespaces.descendants().forEach(ProcessHandle::destroyForcibly);
-            namespaces.destroyForcibly();
+        if (systemd != null) {
+            systemd.close();
         }
     }
 
@@ -144,26 +91,12 @@ class SystemdAgentTest {
     }
 
     @Test
-    void aUnitThatSystemdKeepsRestartingHasFailed() {
+    void systemdDoesNotRestartAUnit() {
         unit("loop", "[Service]\\nExecStart=/bin/sleep 1000\\nRestart=always\\nRestartSec=60");
         assertThat(agent("start", "loop").status()).isZero();
         run("systemctl kill -s KILL loop");
-        Awaitility.await().untilAsserted(() -> assertThat(agent("status", "loop").output()).contains("auto-restart"));
+        Awaitility.await().untilAsserted(() -> assertThat(agent("status", "loop").output()).contains("is failed"));
         assertThat(agent("stop", "loop").status()).isZero();
-    }
-
-    /** As units of databases do it, which would rather not be killed while they shut down. */
-    @Test
-    void aUnitIsNotStoppedWhileProcessesOfItThatMustNotBeKilledGoOn() {
-        unit("slow", "[Service]\\nExecStart=/bin/sh -c \"trap : TERM; while :; do sleep 1; done\"\\nSendSIGKILL=no"
-                + "\\nTimeoutStopSec=1");
-        assertThat(agent("start", "slow").status()).isZero();
-        var process = run("systemctl show --value -p MainPID slow").output().strip();
-        var stop = agent("stop", "slow");
-        assertThat(stop.status()).isEqualTo(1);
-        assertThat(stop.output()).contains("slow.service has been stopped, but its processes are still running");
-        run("kill -KILL " + process);
-        assertThat(agent("stop", "slow").status()).isZero();
     }
 
     @Test
@@ -293,18 +226,10 @@ class SystemdAgentTest {
     }
 
     private Outcome agent(String action, String unit) {
-        return run(List.of("env", "-i", "OCF_RESKEY_name=u", "OCF_RESKEY_unit=" + unit, "/run/agents/systemd.sh",
-                action));
+        return systemd.agent(action, unit);
     }
 
     private Outcome run(String line) {
-        return run(List.of("sh", "-c", line));
-    }
-
-    private Outcome run(List<String> command) {
-        var words = new ArrayList<>(List.of("nsenter", "--target", Long.toString(systemd), "--pid", "--mount",
-                "--cgroup", "--net", "--uts", "--ipc", "--"));
-        words.addAll(command);
-        return Program.run(words, PATH);
+        return systemd.run(line);
     }
 }
