@@ -24,7 +24,7 @@ XML
     cat <<'XML'
     <parameter name="force_unmount">
       <longdesc lang="en">Kill processes that use the file system before unmounting. Otherwise they make the stop
-        fail.</longdesc>
+        fail. They are always killed if a failed stop would fence or reboot the node.</longdesc>
       <shortdesc lang="en">Force unmount</shortdesc>
       <content type="boolean"/>
     </parameter>
@@ -158,21 +158,35 @@ give_up_device() {
 # await_release: until the kernel has done with the device, 3 s at the most. Another name space may still have it
 # mounted, as that of a container, and what was detached while in use (umount -l) lives on where no table shows it.
 await_release() {
-    [ -n "$number" ] && is_machine && name=$(readlink "/sys/dev/block/$number") || return 0
+    [ -n "$number" ] && name=$(readlink "/sys/dev/block/$number") || return 0
     attempt=0
-    while is_in_use "${name##*/}"; do
+    while is_kept "${name##*/}"; do
         attempt=$((attempt + 1))
-        places=$device
         if [ "$attempt" -gt 15 ]; then
-            ocf_log err "$device is not mounted here, but still in use by $(one_line "$(list_users "$device")")"
+            users=$(describe_processes "$(hidden_users)")
+            ocf_log err "$device is not mounted here, but still in use by ${users:-the kernel}"
             ! ocf_is_true "${OCF_RESKEY_self_fence:-}" || restart_node "$device is in use"
             return 1
         fi
-        if ocf_is_true "${OCF_RESKEY_force_unmount:-}"; then
-            case $attempt in 1) signal TERM ;; 8) signal KILL ;; esac
-        fi
+        # A namespace may be one that lasts only a moment, such as that of a probe.
+        ! is_forced || case $attempt in
+            1) signal TERM "$(list_users "$device")" ;;
+            4) signal TERM "$(hidden_users)" ;;
+            [89] | 1?) signal KILL "$(hidden_users)" ;;
+        esac
         sleep 0.2
     done
+}
+
+# is_kept NAME: whether the file system lives on. A container shares the kernel's signs with its neighbours, so there
+# they count only for a mount that the cluster has made, and only together with a sign of its own.
+is_kept() {
+    is_in_use "$1" || return 1
+    is_machine || [ -n "${detached:-}" ] || { [ -n "${stopping_entry:-}" ] && [ -n "$(namespace_users "$number")" ]; }
+}
+
+hidden_users() {
+    { list_users "$device"; echo; namespace_users "$number"; } | tr -cs '0-9' '\n' | sort -nu
 }
 
 status() {

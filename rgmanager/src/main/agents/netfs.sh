@@ -131,7 +131,7 @@ umount_one() {
     complaint=$(timeout "$patience" umount "$1" 2>&1 < /dev/null)
     if [ $? -eq 124 ]; then
         complaint="$host does not answer"
-        ! ocf_is_true "${OCF_RESKEY_force_unmount:-}" || timeout 2 umount -f "$1" 2> /dev/null < /dev/null
+        ! is_forced || timeout 2 umount -f "$1" 2> /dev/null < /dev/null
     fi
     patience=2
 }

@@ -89,20 +89,44 @@ class FsStopTest {
         var pid = hold("cd %1$s; exec " + holder + " sleep 99");
         node.sh("until [ \"$(cat /proc/" + pid + "/comm)\" = sleep ]; do sleep 0.01; done; " + detach + " " + folder
                 + "/data");
-        assertThat(agent("stop").status()).isEqualTo(1);
-        var outcome = agent("stop", "OCF_RESKEY_self_fence", "1");
+        var outcome = agent("stop");
         assertThat(outcome.status()).as("nothing is mounted any more, and it is in use").isEqualTo(1);
-        assertThat(outcome.output()).contains("not mounted here, but still in use by " + pid);
-        assertThat(folder.resolve("reboots")).hasContent("-f -n");
+        assertThat(outcome.output()).contains("not mounted here, but still in use by " + pid + " (root, sleep)");
         assertThat(agent("stop", "OCF_RESKEY_force_unmount", "1").status()).isZero();
         assertThat(agent("stop")).isEqualTo(new Outcome(0, ""));
     }
 
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # why it would fence    | who holds it | because
+          OCF_RESKEY_self_fence | cd %1$s; exec sleep 99 | a shell stands in it
+          QUORATE_STOP_OR_FENCE | mount -m -t tmpfs a %1$s/sub; cd %1$s/sub; exec sleep 99 | it is in a mount below
+          QUORATE_STOP_OR_FENCE | exec 3< %1$s/file; unshare -m sleep 99 3<&- & wait | a namespace has only the mount
+          QUORATE_STOP_OR_FENCE | (while :; do (cd %1$s && exec sleep 99) & sleep 0.05; done) & \
+        cd %1$s; exec sleep 99 | new users keep coming
+        """)
+    void endsTheUsersWhereAFailedStopWouldFence(String variable, String holder, String because) throws IOException {
+        mount("ext4");
+        var pid = hold(holder);
+        node.sh("until pgrep --ns $$ --nslist net -x sleep; do sleep 0.01; done");
+
+        var outcome = agent("stop", variable, "1");
+
+        assertThat(outcome.status()).as("%s%n%s", because, outcome.output()).isZero();
+        assertThat(outcome.output()).contains("sending SIGTERM to process " + pid + " (root, ");
+        assertThat(Path.of("/sys/fs/ext4").resolve(Path.of(device.name()).getFileName())).doesNotExist();
+        assertThat(folder.resolve("reboots")).doesNotExist();
+    }
+
+    /** The holder is a daemon of the cluster, which is never killed. */
     @Test
     void rebootsOnlyWithSelfFenceAfterAFailedUnmount() throws IOException {
         mount("ext4");
         var pid = hold("cd %1$s; exec sleep 99");
-        assertThat(agent("stop").status()).isEqualTo(1);
+        Files.writeString(folder.resolve("run/cluster/dlmd.pid"), pid + "\n");
+        var outcome = agent("stop");
+        assertThat(outcome.status()).isEqualTo(1);
+        assertThat(outcome.output()).contains("in use by " + pid + " (root, sleep)");
         assertThat(folder.resolve("reboots")).as("nobody told it to").doesNotExist();
         assertThat(agent("stop", "OCF_RESKEY_self_fence", "1").status()).isEqualTo(1);
         assertThat(folder.resolve("reboots")).hasContent("-f -n");

@@ -108,18 +108,17 @@ class SharedMountAgentsTest {
         node.program("timeout", "shift; exec /usr/bin/timeout 0.1 \"$@\"\n");
         node.program("reboot", "echo \"$@\" >> \"$QUORATE_ROOT/reboots\"\n");
 
-        attributes.put("self_fence", "1");
+        var user = node.sh("cat " + folder + "/user").strip();
         var outcome = netfs("stop", attributes);
         assertThat(outcome.status()).isEqualTo(1);
-        assertThat(outcome.output()).contains("filer does not answer");
-        assertThat(folder.resolve("reboots")).hasContent("-f -n");
+        assertThat(outcome.output()).contains("filer does not answer", "in use by " + user + " (root, sleep)");
 
-        attributes.put("force_unmount", "1");
+        attributes.put("self_fence", "1");
         outcome = netfs("stop", attributes);
         assertThat(outcome.status()).as(outcome.output()).isZero();
-        assertThat(outcome.output()).contains("SIGTERM to process " + node.sh("cat " + folder + "/user").strip());
+        assertThat(outcome.output()).contains("SIGTERM to process " + user);
         assertThat(node.sh("cat /proc/mounts")).doesNotContain(place);
-        assertThat(folder.resolve("reboots")).as("it could unmount").hasContent("-f -n");
+        assertThat(folder.resolve("reboots")).as("it could unmount").doesNotExist();
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceState;
 
-/** The stop of a resource with {@code self_fence} hangs. */
+/** Stops whose failure costs the node its power, as with {@code self_fence}. */
 class SelfFenceTest {
     private static final ServiceName DATA = ServiceName.parse("data");
 
@@ -32,6 +32,31 @@ class SelfFenceTest {
 
         assertThat(cluster.record(DATA).state()).as(cluster::log).isEqualTo(state);
         assertThat(cluster.record(DATA).owner()).isNotEqualTo(owner);
+    }
+
+    @ParameterizedTest(name = "{0}, self_fence={1}, quorate: {2}")
+    @CsvSource({"fence, 0, true, true", "wait, 1, true, true", "wait, 0, false, true", "wait, 0, true, false"})
+    void aStopIsToldIfItsFailureCostsTheNode(String stopFailure, String selfFence, boolean quorate, boolean told) {
+        var cluster = new ServiceWorld(false, "<service name='data' stop_failure='" + stopFailure + "'>"
+                + "<fs name='disk' device='/dev/sdb'/><ip address='10.0.0.1' self_fence='" + selfFence + "'/>"
+                + "</service>");
+        cluster.pass(30);
+        int owner = cluster.nodeOf("data");
+        cluster.world.calls.clear();
+
+        if (quorate) {
+            cluster.act(ServiceRequest.DISABLE, "data", 0);
+        } else {
+            cluster.world.nodes().stream().filter(node -> node.id != owner).forEach(node -> {
+                node.staysOff = true;
+                cluster.world.crash(node);
+            });
+            cluster.pass(30);
+        }
+
+        assertThat(cluster.world.calls).filteredOn(call -> call.agent().line().equals("[stop] fs:disk"))
+                .extracting(call -> call.agent().environment().containsKey("QUORATE_STOP_OR_FENCE"))
+                .containsExactly(told);
     }
 
     @Test

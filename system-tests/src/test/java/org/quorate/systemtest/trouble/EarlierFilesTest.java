@@ -67,7 +67,8 @@ class EarlierFilesTest {
             host.with(Host.good("earlier", 1).replace("  <rm/>", SERVICES.formatted(device, folder.resolve("data"))));
             Files.createDirectories(agents(host));
             for (var name : List.of("service.sh", "clusterfs.sh", "ocf-shellfuncs", "nfs-shellfuncs",
-                    "path-shellfuncs", "mount-shellfuncs", "disk-shellfuncs")) {
+                    "path-shellfuncs", "mount-shellfuncs", "disk-shellfuncs", "identity-shellfuncs",
+                    "process-shellfuncs")) {
                 Files.copy(Build.TREE.resolve("usr/share/cluster").resolve(name), agents(host).resolve(name));
             }
             assertThat(Files.writeString(agents(host).resolve("lvm.sh"), LVM).toFile().setExecutable(true)).isTrue();

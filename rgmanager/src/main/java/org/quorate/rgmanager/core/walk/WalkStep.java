@@ -35,6 +35,7 @@ public sealed interface WalkStep {
         /** Set in the environment of a call for a resource that the cluster need not have started. */
         private static final String PROBE_VARIABLE = "QUORATE_PROBE";
         private static final String IDENTIFY_VARIABLE = "QUORATE_IDENTIFY";
+        private static final String FORCE_UNMOUNT = "OCF_RESKEY_force_unmount";
         private static final Duration LONGEST_PROBE = Duration.ofSeconds(20);
 
         public RunAgent {
@@ -91,6 +92,13 @@ public sealed interface WalkStep {
         /** The same stop, marked as one on a node that has no reason to think that it runs the resource. */
         public RunAgent asPrecaution() {
             return with("QUORATE_PRECAUTION", "1");
+        }
+
+        /** The same stop, marked as one whose failure gets the node fenced or rebooted. Any other means is milder. */
+        public RunAgent asLastResort() {
+            boolean sparesUsers = "Filesystem".equals(environment.get("OCF_RESOURCE_TYPE"))
+                    && !environment.getOrDefault(FORCE_UNMOUNT, "true").matches("safe|move|true");
+            return (sparesUsers ? with(FORCE_UNMOUNT, "true") : this).with("QUORATE_STOP_OR_FENCE", "1");
         }
 
         public boolean isProbe() {

@@ -42,7 +42,7 @@ final class EmergencyStop {
         switch (runner.waiting()) {
             case WaitCondition.Tree(var run, _) when run.isStop() -> {
                 runner.waitFor(new WaitCondition.AllStopped(run));
-                run.hurry();
+                run.asEmergency();
             }
             case WaitCondition.Tree(var run, _) when !run.isHeldUp() -> {
                 runner.waitFor(new WaitCondition.AgentToDiscard(Optional.of(run)));
@@ -77,6 +77,7 @@ final class EmergencyStop {
             return;
         }
         var run = TreeRun.of(service, Operation.STOP, configuration.get(), context);
+        run.asEmergency();
         runner.waitFor(new WaitCondition.AllStopped(run));
         run.goOn().ifPresent(this::over);
     }

@@ -24,8 +24,13 @@ final class SelfFence {
             return Optional.empty();
         }
         return root.subtree().filter(node -> node.path().equals(call.node()) && node.footprint().mayRun())
-                .filter(node -> YES.contains(node.value("self_fence").orElse("").toLowerCase(Locale.ROOT))).findFirst()
+                .filter(SelfFence::isSet).findFirst()
                 .map(_ -> new Reboot("self_fence: the stop of " + call.node() + " timed out after "
                         + call.timeout().toSeconds() + " s"));
+    }
+
+    /** Whether a resource reboots the node if it cannot be stopped. */
+    static boolean isSet(TreeNode node) {
+        return YES.contains(node.value("self_fence").orElse("").toLowerCase(Locale.ROOT));
     }
 }

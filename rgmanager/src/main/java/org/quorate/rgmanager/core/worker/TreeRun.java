@@ -42,6 +42,8 @@ final class TreeRun {
     private AgentPriority priority;
     /** Whether it stops a service of which this node has no lock; set before it begins. */
     private boolean precaution;
+    /** Whether it stops the service in an emergency; never reset. */
+    private boolean inEmergency;
     /** The agent call issued last; it stays after that has ended. */
     private Optional<RunAgent> running = Optional.empty();
     /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
@@ -80,8 +82,9 @@ final class TreeRun {
         precaution = true;
     }
 
-    /** None of its calls waits for its turn any more. */
-    void hurry() {
+    /** Makes it the stop in an emergency: no call waits for its turn, and a failure reboots the node. */
+    void asEmergency() {
+        inEmergency = true;
         priority = AgentPriority.AT_ONCE;
         context.calls().hurry(service);
     }
@@ -146,12 +149,20 @@ final class TreeRun {
                 .flatMap(RunAgent::search).map(call -> call.asProbe().identifying());
     }
 
-    private void run(RunAgent agent) {
+    private void run(RunAgent call) {
+        var agent = isLastResort(call) ? call.asLastResort() : call;
         running = Optional.of(agent);
         boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
         var place = repairs ? AgentPriority.RECOVERY : priority;
         unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
                 () -> context.calls().begin(service, agent, place, ticket));
+    }
+
+    /** Whether a call is a stop whose failure may cost this node its power. A busy mount also fails its volume. */
+    private boolean isLastResort(RunAgent call) {
+        return call.operation().equals("stop") && !precaution && (inEmergency
+                || context.configuration().fencesAfterFailedStop(service)
+                || configuration.root(service).stream().flatMap(TreeNode::subtree).anyMatch(SelfFence::isSet));
     }
 
     /** Whether another walk has to end something first. */
