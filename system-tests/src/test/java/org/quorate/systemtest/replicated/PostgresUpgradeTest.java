@@ -41,7 +41,10 @@ class PostgresUpgradeTest {
         }
     }
 
-    /** The last release has no packages here, so the patch unpacks the tree. An unfinished patch of it comes first. */
+    /**
+     * The last release has no packages here, so the patch unpacks the tree. Before that, today's command follows a
+     * patch that the last release has begun.
+     */
     @Test
     @Tag("nightly")
     @Tag("part-patches")
@@ -54,7 +57,8 @@ class PostgresUpgradeTest {
             String old = "quorate node patch --node node3 --force -- 'echo ran >> /srv/shared/old; sleep 3'";
             nodes.sh(1, old + " > /dev/null & until [ -e /srv/shared/old ]; do sleep 0.1; done; kill -s KILL $!");
             install(nodes, 1);
-            assertThat(nodes.sh(1, old + " && cat /srv/shared/old")).endsWith("All steps have passed.\nran");
+            assertThat(nodes.sh(1, "quorate node patch --continue && cat /srv/shared/old"))
+                    .endsWith("All steps have passed.\nran");
 
             Output.of(Duration.ofMinutes(1), List.of("tar", "-C", Build.TREE.toString(), "-cf",
                     nodes.blade(1).root().orElseThrow() + "/srv/shared/new.tar", "usr")).text();
