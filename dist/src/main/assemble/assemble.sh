@@ -45,6 +45,9 @@ mkdir -p "$tree/etc/cluster"
 put "$source/etc/systemd" "$tree/usr/lib/systemd/system" 644
 # By the name of its init script too: else systemd makes a unit of that, which the others do not know.
 ln -s cmand.service "$tree/usr/lib/systemd/system/cman.service"
+# Always on: it does nothing until ccsd has listed what to guard.
+mkdir "$tree/usr/lib/systemd/system/sysinit.target.wants"
+ln -s ../quorate-boot-guard.service "$tree/usr/lib/systemd/system/sysinit.target.wants"
 put "$source/etc/cluster" "$tree/usr/share/doc/quorate/examples" 644
 put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
 # Pacemaker's commands, which only agents have in their PATH.

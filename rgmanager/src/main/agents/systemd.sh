@@ -9,8 +9,8 @@ meta_data() {
 <?xml version="1.0" encoding="UTF-8"?>
 <resource-agent version="rgmanager 2.0" name="systemd">
   <version>1.0</version>
-  <longdesc lang="en">Runs a systemd unit as part of a service. The unit must not be enabled, or every node would
-    start it at boot.</longdesc>
+  <longdesc lang="en">Runs a systemd unit as part of a service. That includes the units that it triggers or
+    consists of. None of them starts at boot.</longdesc>
   <shortdesc lang="en">A systemd unit as a cluster resource.</shortdesc>
   <parameters>
     <parameter name="name" unique="1" primary="1">
@@ -81,7 +81,9 @@ remember() {
     read_root
     lines=$id
     for_family note_unit
-    [ "$lines" = "${recorded:-}" ] || write_record "$lines"
+    [ "$lines" != "${recorded:-}" ] || return 0
+    write_record "$lines"
+    for_family keep_member
 }
 
 note_unit() {
@@ -205,11 +207,21 @@ starts_at_boot() {
     esac
 }
 
+# is_guarded: whether the boot guard will keep the unit from starting. It does not yet for a unit of a draft, nor while
+# this node's ccsd is of release 0.6.0, nor if someone has masked it.
+is_guarded() {
+    is_listed "$given" || return
+    set -- "$(systemctl show -p LoadState,WantedBy quorate-boot-guard.service)"
+    case $1 in *LoadState=loaded*) ;; *) return 1 ;; esac
+    case $1 in *sysinit.target*) ;; *) return 1 ;; esac
+}
+
 # find_starter: whether the unit would start at boot, outside the cluster. Sets parent to the unit that pulls it in, if
 # that is known, and link to the file that says so. The word of is-enabled is not enough: a generator may link a unit
 # below one that is disabled, as Debian's does for PostgreSQL, or below a target, as podman's does.
 find_starter() {
     visited='' parent='' link=''
+    ! is_guarded || return
     enablement=$(systemctl is-enabled -- "$unit" 2> /dev/null)
     wanted_at_boot "$unit" || [ "$enablement" = enabled ] || return 1
     set +f
@@ -360,6 +372,7 @@ stop() {
     recall
     find_state || return
     set_deadline
+    for_family keep_member
     release
     # Until its trigger has stopped, a unit may start again, and a socket may add instances.
     stop_units is_trigger && stop_units true || return "$OCF_ERR_GENERIC"

@@ -101,6 +101,7 @@ before_remove() {
     [ ! -d /run/systemd/system ] || systemctl stop quorate.target fence_check.timer 2>/dev/null || :
     [ $format != rpm ] || disable_at_boot
     rm -rf $lib/aot $lib/aot.new $lib/contents $lib/contents.new $lib/jdk $lib/trained /var/lib/cluster/programs
+    rm -f /etc/cluster/boot-guard /etc/cluster/boot-guard-members
 }
 
 after_remove() {

@@ -32,6 +32,7 @@ import org.quorate.ccsd.core.Distribution;
 import org.quorate.ccsd.event.EventKeeper;
 import org.quorate.ccsd.event.EventNodes;
 import org.quorate.ccsd.event.EventQueries;
+import org.quorate.ccsd.file.BootListKeeper;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.InForceFiles;
@@ -69,6 +70,7 @@ final class CcsdLoop implements Closeable {
     private final CmanLink cman;
     private final ConfigStore store;
     private final InForceFiles files;
+    private final BootListKeeper bootList;
     private final VersionHistory history;
     private final PeerClient peers;
     private final LocalRequests programs;
@@ -123,6 +125,7 @@ final class CcsdLoop implements Closeable {
         this.lacking = new MissingOnNodes(paths, name);
         this.findings = new FindingsLog(paths);
         this.files = new InForceFiles(paths, store, start.active());
+        this.bootList = new BootListKeeper(paths, name);
         this.core = new Distribution(self, start.active().candidate(), start.basis(), StartupChoice.interrupted(store));
         look();
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
@@ -405,6 +408,7 @@ final class CcsdLoop implements Closeable {
                 LOG.warn("version {} is missing in the history: {}", given.document().candidate().version(),
                         ConfigStore.why(failed));
             }
+            bootList.follow(given.document().config());
         });
     }
 

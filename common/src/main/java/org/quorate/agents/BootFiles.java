@@ -14,7 +14,10 @@ import org.quorate.config.xml.Element;
 import org.quorate.system.InitLayout;
 import org.quorate.system.Paths;
 
-/** The init scripts, VMs and mounts that a machine starts at boot. The agent {@code systemd} speaks for units. */
+/**
+ * The init scripts, VMs and mounts that a machine starts at boot, despite the boot guard. The agent {@code systemd}
+ * speaks for units.
+ */
 final class BootFiles {
     /** Most of the search path of systemd.unit(5), in its order. */
     private static final List<String> UNIT_PATH = List.of("run/systemd/transient", "run/systemd/generator.early",
@@ -27,6 +30,8 @@ final class BootFiles {
     private final Paths paths;
     private final Set<Path> fstab;
     private final boolean gfs2InFstab;
+    /** Empty where the boot guard does not run. */
+    private final BootList guarded;
     /** The file of each unit, by its name. */
     private final Map<String, Path> units = new HashMap<>();
     /** The link by which a target wants a unit, by its name. */
@@ -53,6 +58,12 @@ final class BootFiles {
             }
         }
         list(paths.at("etc/libvirt/qemu/autostart")).forEach(link -> startLinks.put(nameOf(link), link));
+        guarded = hasSystemd() && wantingLink("quorate-boot-guard.service").isPresent() ? BootList.read(paths)
+                : new BootList(List.of());
+    }
+
+    private boolean hasSystemd() {
+        return Files.isDirectory(paths.at("run/systemd/system"));
     }
 
     private static List<Path> list(Path directory) throws IOException {
@@ -70,6 +81,10 @@ final class BootFiles {
 
     /** The file by which a resource starts at boot. */
     Optional<Path> starter(Element resource) {
+        return enabler(resource).filter(_ -> !guarded.covers(resource));
+    }
+
+    private Optional<Path> enabler(Element resource) {
         return switch (resource.name()) {
             case "script" -> resource.attribute("file").map(INIT_SCRIPT::matcher).filter(Matcher::matches)
                     .flatMap(script -> unitStarter(script.group(1) + ".service"));
@@ -93,7 +108,7 @@ final class BootFiles {
 
     /** systemd ignores the run levels of a script that has a unit, and generates links for the others. */
     private Optional<Path> unitStarter(String unit) {
-        boolean superseded = units.containsKey(unit) && Files.isDirectory(paths.at("run/systemd/system"));
+        boolean superseded = units.containsKey(unit) && hasSystemd();
         return wantingLink(unit)
                 .or(() -> linkTarget(unit).flatMap(real -> wantingLink(nameOf(real))))
                 .or(() -> Optional.ofNullable(startLinks.get(unit.replaceFirst("\\.service$", "")))

@@ -103,6 +103,20 @@ class InspectionTest {
         assertThat(inspect(resources, files).atBoot()).hasSize(found);
     }
 
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | run/systemd/system/x                                          | the guard holds both
+            2 | x                                                             | the node has no systemd
+            2 | run/systemd/system/x ETC/quorate-boot-guard.service>/dev/null | the guard is masked
+            """)
+    void whatTheGuardHoldsDoesNotStartAtBoot(int found, String files, String because) throws IOException {
+        create("etc/cluster/x etc/rc3.d/S20db etc/fstab=/dev/x+/a+ext4+defaults"
+                + " LIB/sysinit.target.wants/quorate-boot-guard.service");
+        new BootList(List.of("unit db.service", "mount /a")).store(new Paths(root));
+        assertThat(inspect("<script file='/etc/init.d/db'/><fs mountpoint='/a'/>", files).atBoot()).as(because)
+                .hasSize(found);
+    }
+
     @ParameterizedTest(name = "{0} with {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             <script file='ROOT/job'/>        | job=#!/bin/sh+-e        |

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.agents.BootList;
 import org.quorate.api.ccs.CcsClient;
 import org.quorate.api.ccs.CcsRequest;
 import org.quorate.api.ccs.Change;
@@ -109,6 +110,7 @@ public final class NodeConfiguration {
         Files.deleteIfExists(paths.runFolder().resolve("cluster.conf-joined"));
         Files.deleteIfExists(new KeyFiles(paths.authKey()).change());
         Files.deleteIfExists(paths.authKey());
+        BootList.remove(paths);
         ConfigFile.deleteWithBackups(paths.clusterConf());
     }
 

@@ -40,7 +40,8 @@ final class LoneSystemd implements AutoCloseable {
             for branch in $branches; do mkdir $branch; echo 0 > $branch/cgroup.procs; done
             mount -t tmpfs tmpfs /run
             mkdir -p /run/units /run/agents /run/systemd/system
-            mkdir /run/systemd/system-generators
+            mkdir /run/systemd/system-generators /run/generators
+            mount --bind /usr/lib/systemd/system-generators /run/generators
             for folder in /usr/lib /etc; do
                 folder=$folder/systemd/system-generators
                 [ ! -d $folder ] || mount -t tmpfs tmpfs $folder
@@ -63,8 +64,8 @@ final class LoneSystemd implements AutoCloseable {
                 else
                     mount -t cgroup2 cgroup2 cgroup
                 fi
-                exec env -i container=test SYSTEMD_UNIT_PATH=/run/units:/run/systemd/system:/run/systemd/generator \\
-                    PATH=/usr/sbin:/usr/bin:/sbin:/bin \\
+                units=/run/units:/run/systemd/system:/run/systemd/generator:/run/systemd/generator.late
+                exec env -i container=test SYSTEMD_UNIT_PATH=$units PATH=/usr/sbin:/usr/bin:/sbin:/bin \\
                     /usr/lib/systemd/systemd --system --unit=boot.target --log-target=journal --show-status=0'
             """;
 

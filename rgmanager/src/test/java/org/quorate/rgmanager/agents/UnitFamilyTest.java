@@ -134,6 +134,18 @@ class UnitFamilyTest {
                 .containsOnly("active");
     }
 
+    @Test
+    void aStandbyKnowsAMemberThatWasEnabledAfterItsFirstStop() throws IOException {
+        boot("mkdir -p /run/root/etc/cluster; touch /run/root/etc/cluster/cluster.conf");
+        systemd.unit("member.service", SLEEPS);
+        systemd.unit("app.target", "[Unit]|Wants=member.service");
+        succeeds("stop", "app.target", "QUORATE_ROOT=/run/root");
+        systemd.unit("multi-user.target", "[Unit]|Wants=member.service");
+        systemd.run("systemctl start multi-user.target");
+        assertThat(systemd.agent("probe", "app.target", "QUORATE_ROOT=/run/root"))
+                .isEqualTo(new Outcome(160, "member.service is active without app.target\n"));
+    }
+
     @ParameterizedTest
     @CsvSource({"UNIFIED, SendSIGKILL=no", "UNIFIED, KillMode=process", "HYBRID, KillMode=none"})
     void killsWhatSystemdLeavesBehind(Hierarchy hierarchy, String setting) throws IOException {

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.demo.site.Blade;
-import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.Machines;
 
 /**
@@ -111,15 +110,24 @@ class SystemdTest {
                 .containsExactlyInAnyOrder("success\n0\n", "success\n3\n");
     }
 
+    /** The first boot had no list yet, so the unit ran then. */
     @Test
     @Order(2)
-    void aUnitThatStartsAtBootIsRefused() {
+    void anEnabledUnitStartsByTheClusterAndNotAtBoot() {
         Blade owner = nodes.owner();
-        Output asked = owner.run("clusvcadm", "-e", "early");
-        assertThat(asked.success()).as(asked.toString()).isFalse();
-        assertThat(asked.err()).contains("systemd \"early\"", "not configured");
-        assertThat(owner.run("cat", "/var/log/cluster/rgmanager.log").out())
-                .contains("early.service is enabled", "systemctl disable early.service");
+        Blade idle = nodes.other(owner);
+        owner.run("clusvcadm", "-e", "early", "-m", "amcluster" + owner.number()).text();
+        idle.run(STOPPING, "systemctl", "stop", "quorate.target").text();
+
+        idle.powerOff();
+        idle.powerOn();
+        nodes.settle();
+
+        assertThat(nodes.sh(idle, "systemctl show -P ExecMainStartTimestampMonotonic early")).isEqualTo("0\n");
+        assertThat(nodes.sh(idle, "systemctl is-enabled early")).startsWith("enabled");
+        owner.run("clusvcadm", "-r", "early").text();
+        assertThat(nodes.sh(idle, "systemctl is-active early")).isEqualTo("active\n");
+        owner.run("clusvcadm", "-d", "early").text();
     }
 
     /** Membership and locks are a node's life. The other daemons start anew, and neither those nor the unit notice. */

@@ -77,7 +77,8 @@ class UnitsTest {
 
     private static List<String> names(Path folder) throws IOException {
         try (var files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+            return files.filter(file -> !Files.isDirectory(file))
+                    .map(file -> file.getFileName().toString()).sorted().toList();
         }
     }
 

@@ -83,7 +83,7 @@ public record NodeDaemons(NodeSteps steps) {
     private static final String FORGET = """
             set -e
             rm -rf /etc/cluster/cluster.conf /etc/cluster/authkey /etc/cluster/arbiter.key /var/lib/cluster/*
-            rm -f /run/cluster/rgmanager.state* /run/cluster/cluster.conf-joined
+            rm -f /etc/cluster/boot-guard* /run/cluster/rgmanager.state* /run/cluster/cluster.conf-joined
             sync -f /etc/cluster /var/lib
             """;
 
