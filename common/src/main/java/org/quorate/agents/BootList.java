@@ -34,7 +34,8 @@ import org.quorate.system.Paths;
 public record BootList(List<String> lines) {
     private static final String FORMAT = "format 1";
     private static final Pattern INIT_SCRIPT = Pattern.compile(InitLayout.SCRIPTS + "([^/]+?)(\\.sh)?");
-    private static final Pattern UNIT = Pattern.compile("\\w[\\w:.@\\\\-]*");
+    /** systemctl would refuse the whole list for one template or other invalid name. */
+    private static final Pattern UNIT = Pattern.compile("(?!.*@\\.\\w+$)\\w[\\w:.@\\\\-]{0,254}");
     private static final Pattern TAG = Pattern.compile("((?:PART)?(?:UUID|LABEL))=(.+)");
     private static final Pattern VOLUME = Pattern.compile("/dev/(?!mapper/|md/)([^/]+)/([^/]+)");
     /** The names that mean the same disk on all nodes. */

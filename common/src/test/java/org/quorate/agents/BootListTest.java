@@ -42,6 +42,7 @@ class BootListTest {
         b | <script file='/etc/init.d/db.sh'/>           | unit db.service
         c | <systemd unit='web'/>                        | ~~
         a | <script file='/opt/db'/><systemd unit='*'/>  | ~~
+        a | <systemd unit='db@'/><systemd unit='db@1'/>  | unit db@1.service
         a | <systemd unit='dbus'/><fs mountpoint='/var' device='/dev/x'/> | ~~
         a | <fs mountpoint='/a b/' device='/dev/sdb'/>   | device /dev/sdb, mount /a b
         b | <fs mountpoint='/a' device='/dev/sdb'/>      | ~~
