@@ -20,10 +20,9 @@ class BootGuardTest {
             mkdir -p /run/root/usr/share /run/etc/cluster /run/etc/init.d /run/etc/rc2.d sysinit.target.wants
             ln -s /run/agents /run/root/usr/share/cluster
             ln -s /etc /run/root/etc
-            cp $source/dist/src/main/tree/usr/lib/quorate/boot-guard /run
             for name in guard release; do
-                sed 's,/bin/sh .*/boot-guard,/usr/bin/env QUORATE_ROOT=/run/root sh /run/boot-guard,' \\
-                    $source/etc/systemd/quorate-boot-$name.service > quorate-boot-$name.service
+                sed 's,/bin/sh .*/boot-guard,/usr/bin/env QUORATE_ROOT=/run/root sh /run/agents/boot-guard,' \\
+                    /run/agents/quorate-boot-$name.service > quorate-boot-$name.service
             done
             ln -s ../quorate-boot-guard.service sysinit.target.wants
             printf 'Wants=local-fs.target\\nAfter=local-fs.target\\n' >> sysinit.target
@@ -71,8 +70,10 @@ class BootGuardTest {
 
     @Test
     void skipsTheUnitsAndMountsOfServicesOnlyAtBoot(@TempDir Path folder) throws IOException {
-        try (var systemd = LoneSystemd.boot(folder, Hierarchy.UNIFIED,
-                "source='" + Program.ETC.getParent() + "'\n" + MACHINE)) {
+        try (var systemd = LoneSystemd.boot(folder, Hierarchy.UNIFIED, MACHINE,
+                Program.ETC.resolveSibling("dist/src/main/tree/usr/lib/quorate/boot-guard"),
+                Program.ETC.resolve("systemd/quorate-boot-guard.service"),
+                Program.ETC.resolve("systemd/quorate-boot-release.service"))) {
             var ranAndMounted = "ls /run | grep ^ran-; findmnt -nlo TARGET | grep ^/run/m/";
             assertThat(systemd.run(ranAndMounted).output()).isEqualTo("ran-own\n/run/m/own\n");
             assertThat(systemd.run("systemctl is-active local-fs.target multi-user.target api.socket").output())

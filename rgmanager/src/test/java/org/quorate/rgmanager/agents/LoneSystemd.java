@@ -52,6 +52,7 @@ final class LoneSystemd implements AutoCloseable {
             done
             mount -o remount,bind,ro /
             for folder in /tmp /var/tmp /var/log /var/lib; do mount -t tmpfs tmpfs $folder; done
+            echo the namespaces are ready
             eval "$2"
             exec unshare --cgroup sh -ec '
                 cd /sys/fs
@@ -82,12 +83,16 @@ final class LoneSystemd implements AutoCloseable {
      * Boots into {@code boot.target}. Units are in {@code /run/units}, and the agents in {@code /run/agents}.
      *
      * @param before shell commands that run just before systemd
+     * @param files  further files for {@code /run/agents}
      */
-    static LoneSystemd boot(Path folder, Hierarchy hierarchy, String before) throws IOException {
+    static LoneSystemd boot(Path folder, Hierarchy hierarchy, String before, Path... files) throws IOException {
         assumeTrue(Files.isExecutable(SYSTEMD) && Namespace.isRoot(), "needs systemd and root");
         var agents = Files.createDirectory(folder.resolve("agents"));
         for (var name : List.of("systemd.sh", "ocf-shellfuncs", "unit-shellfuncs")) {
             Files.copy(Program.AGENTS.resolve(name), agents.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        for (var file : files) {
+            Files.copy(file, agents.resolve(file.getFileName()));
         }
         var environment = Map.of("PATH", PATH.get("PATH"), "HIERARCHY", hierarchy.name(),
                 "GROUP", "quorate-test-" + UUID.randomUUID());
@@ -100,7 +105,10 @@ final class LoneSystemd implements AutoCloseable {
         try {
             systemd.namespaces.getOutputStream().close();
             Awaitility.await("systemd runs").atMost(Duration.ofSeconds(60)).until(() -> {
-                assumeTrue(systemd.namespaces.isAlive(), "needs namespaces in which systemd runs");
+                if (!systemd.namespaces.isAlive()) {
+                    assumeTrue(Files.readString(log).contains("are ready"), "needs namespaces in which systemd runs");
+                    throw new IllegalStateException("the boot has failed: " + Files.readString(log));
+                }
                 systemd.namespaces.children().findFirst().ifPresent(process -> systemd.pid = process.pid());
                 return systemd.pid != 0 && systemd.run("test -S /run/systemd/private && systemctl is-active"
                         + " boot.target").status() == 0;
