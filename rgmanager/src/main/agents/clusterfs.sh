@@ -195,7 +195,7 @@ refuse() {
 }
 
 check_needs() {
-    needs_device
+    needs_device clusterfs
     needs_program blkid
     [ "${OCF_RESKEY_fstype:-}" = gfs2 ] || return 0
     needs_type gfs2

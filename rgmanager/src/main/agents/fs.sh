@@ -102,7 +102,7 @@ release() {
 }
 
 check_needs() {
-    needs_device
+    needs_device fs
     needs_type "${OCF_RESKEY_fstype:-auto}"
     ! ocf_is_true "${OCF_RESKEY_force_fsck:-}" || needs_program fsck
 }
@@ -111,6 +111,10 @@ start() {
     device_is_here || return "$OCF_ERR_GENERIC"
     free_to_mount || return "$OCF_ERR_GENERIC"
     [ -z "$already" ] || return "$OCF_SUCCESS"
+    if find_opener "$device"; then
+        ocf_log err "$device is open in process $opener; it is not mounted before that has ended"
+        return "$OCF_ERR_GENERIC"
+    fi
     check_before_mounting || return "$OCF_ERR_GENERIC"
     mount_here "${OCF_RESKEY_fstype:-}" "${OCF_RESKEY_options:-}" || return "$OCF_ERR_GENERIC"
     switch_quotas_on
@@ -195,7 +199,6 @@ status() {
 }
 
 probe() {
-    . "$here/identity-shellfuncs"
     probe_device
 }
 

@@ -6,6 +6,8 @@
 # and fencing.
 case $0 in */*) here=${0%/*} ;; *) here=. ;; esac
 . "$here/ocf-shellfuncs"
+. "$here/identity-shellfuncs"
+. "$here/process-shellfuncs"
 
 meta_data() {
     cat <<'XML'
@@ -147,13 +149,16 @@ system_id_advice() {
 
 # own: our tag instead of all others. Those are names of nodes that had it before us.
 own() {
+    tagged=''
     for tag in $(tags); do
-        if [ "$tag" != "$owner" ]; then
+        if [ "$tag" = "$owner" ]; then
+            tagged=yes
+        else
             ocf_log notice "taking $what over from $tag"
             change --deltag "$tag" || return 1
         fi
     done
-    is_tagged || change --addtag "$owner"
+    [ -n "$tagged" ] || change --addtag "$owner"
 }
 
 change() {
@@ -231,6 +236,46 @@ may_be_active() {
     [ -n "$(mapped)" ] || [ -e "/dev/$what" ] || { [ -e "$record" ] && ! grep -q . "$record"; }
 }
 
+# ---- The group's identity ----
+
+# mark_group: sets marks to the group's UUID, with which the kernel's UUID of each volume begins. Before it come some of
+# the disks: a group that was created again on them is still the resource.
+mark_group() {
+    marks=''
+    for disk in $(disks | head -n 3); do
+        mark_device "$disk"
+    done
+    uuid=$(printf '%s\n' "${devices:-}" | sed -n '1s/^LVM-\(.\{32\}\).\{32\}.*/\1/p')
+    mark "vg=${uuid:-$(group_uuid)}"
+}
+
+disks() {
+    briefly lvm vgs --noheadings -o pv_name "$group"
+}
+
+group_uuid() {
+    briefly lvm vgs --noheadings -o vg_uuid "$group" | tr -d ' -'
+}
+
+# is_foreign: whether the group of that name is another than the stored one.
+is_foreign() {
+    [ -n "$stored" ] || return 1
+    marks="vg=$(group_uuid)"
+    ! compare_marks "$stored" || return 1
+    mark_group
+    compare_marks "$stored"
+    [ $? -eq 1 ]
+}
+
+# is_resource NUMBER: for find_opener. LVM is asked only if some process has a disk open.
+is_resource() {
+    [ -n "${members+known}" ] || members=$(disks | xargs -r stat -L -c '0x%t:0x%T')
+    for member in $members; do
+        ! overlaps "$1" "$((${member%:*})):$((${member#*:}))" || return 0
+    done
+    return 1
+}
+
 # ---- Actions ----
 
 # deactivate: fails with a message if a volume stays active.
@@ -254,6 +299,8 @@ check_needs() {
     [ $? -lt 124 ] || cannot_tell
     if [ -z "$found" ]; then
         lacks "$thing$(system_id_advice || import_advice)"
+    elif read_stored "lvm:$what" && is_foreign; then
+        lacks "volume group that is stored for $group (for a new group, run quorate service accept-disk)"
     elif is_partial; then
         lacks "complete volume group $group$(import_advice)"
     elif [ -z "$(autoactivation)" ] && ! is_excluded; then
@@ -265,6 +312,12 @@ start() {
     equipped || return "$OCF_ERR_INSTALLED"
     if ! ask "${kind}_name" | grep -q .; then
         ocf_log err "$what not found on this node$(system_id_advice || import_advice)"
+        return "$OCF_ERR_GENERIC"
+    fi
+    patient=yes
+    ! is_foreign || refuse_other "$group is another volume group here than the stored one" || return "$OCF_ERR_GENERIC"
+    if [ ! -e "$record" ] && find_opener; then
+        ocf_log err "a disk of $group is open in process $opener; it is not activated before that has ended"
         return "$OCF_ERR_GENERIC"
     fi
     if is_partial; then
@@ -296,6 +349,10 @@ stop() {
     if ! command -v lvm > /dev/null || ! ask "${kind}_name" | grep -q .; then
         stop_unseen
         return
+    fi
+    if [ ! -e "$record" ] && is_foreign; then
+        ocf_log info "$group is another volume group here than the stored one, and is left alone"
+        return "$OCF_SUCCESS"
     fi
     if ! deactivate; then
         restart_if_told deactivated
@@ -333,6 +390,10 @@ restart_if_told() {
 
 status() {
     equipped || return "$OCF_ERR_INSTALLED"
+    if [ ! -e "$record" ] && is_foreign; then
+        ocf_log err "$group is another volume group here than the stored one"
+        return "$OCF_NOT_RUNNING"
+    fi
     if ! is_active; then
         if [ "$active" -eq 0 ] && [ -n "$(mapped)" ]; then
             ocf_log err "LVM does not show $what as active, but the kernel still has it"
@@ -359,21 +420,14 @@ limit_lvm() {
     }
 }
 
-# identify: prints the group's UUID, with which the kernel's UUID of each volume begins. Before it come some of the
-# disks: a group that was created again on them is still the resource.
 identify() (
-    . "$here/identity-shellfuncs"
-    for disk in $(briefly lvm vgs --noheadings -o pv_name "$group" | head -n 3); do
-        mark_device "$disk"
-    done
-    uuid=$(printf '%s\n' "$devices" | sed -n '1s/^LVM-\(.\{32\}\).\{32\}.*/\1/p')
-    [ -n "$uuid" ] || uuid=$(briefly lvm vgs --noheadings -o vg_uuid "$group" | tr -d ' -')
-    mark "vg=$uuid"
+    mark_group
     tell_identity
 )
 
-# unused: ends a probe that has found no use of it.
+# unused: ends a probe that has found no active volume.
 unused() {
+    ! find_opener || used "$PROBE_MISPLACED" "a disk of $group is open in process $opener"
     ! wants_identity || identify
     exit "$OCF_NOT_RUNNING"
 }

@@ -27,7 +27,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
     public enum Action {
         ENABLE, DISABLE, STOP, RESTART, RELOCATE, MIGRATE, UNFREEZE, BAN, UNBAN, MAINTENANCE_ON, MAINTENANCE_OFF,
         FREEZE, CONVALESCE, RESET_FAILURES, RESTART_RESOURCE, UNMANAGE, MANAGE, HANDS_OFF, HANDS_ON, RELEASE,
-        APPLY_UPDATE, COPY_ORDERS, COPY_BANS, CONFIRM_STOPPED, FORCE_ENABLE, UNLOCK, OVERRULE;
+        APPLY_UPDATE, COPY_ORDERS, COPY_BANS, CONFIRM_STOPPED, FORCE_ENABLE, UNLOCK, OVERRULE, ACCEPT_DISK;
 
         /** Whether it prepares for the draft, and so is taken before it. */
         public boolean precedesUpdate() {
@@ -57,7 +57,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
 
         /** Whether an administrator says with it that the cause of the service's failures is repaired. */
         public boolean clearsFailures() {
-            return this == CONVALESCE || this == RESET_FAILURES;
+            return this == CONVALESCE || this == RESET_FAILURES || this == ACCEPT_DISK;
         }
 
         /** The action of this name in the HTTP API, such as {@code maintenance-on}. The API has only some. */
@@ -108,6 +108,7 @@ public record Plan(byte[] draft, List<Step> steps, Map<String, List<String>> lac
                 case UNBAN -> new Message.Order(new ServiceOrder.LiftBan(name(), id));
                 case RESET_FAILURES -> new Message.Order(new ServiceOrder.ResetFailures(name()));
                 case OVERRULE -> new Message.Order(new ServiceOrder.Overrule(name(), id));
+                case ACCEPT_DISK -> new Message.Order(new ServiceOrder.AcceptDisk(name(), resource));
                 case RESTART_RESOURCE -> new Message.Order(new ServiceOrder.RestartResource(name(), resource));
                 case UNMANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, false));
                 case MANAGE -> new Message.Order(new ServiceOrder.SetManaged(name(), resource, true));

@@ -27,6 +27,8 @@ record OrderRecord(String user, String program, IntFunction<String> nameOf) {
             case ServiceOrder.Ban ban -> of(Verb.BAN, ban.service(), node(ban.node()));
             case ServiceOrder.LiftBan(var service, int node) -> of(Verb.LIFT_BAN, service, node(node));
             case ServiceOrder.ResetFailures(var service) -> of(Verb.RESET_FAILURES, service, "");
+            // Release 0.6.0 could not read a new verb. The service's history names the disk.
+            case ServiceOrder.AcceptDisk(var service, _) -> of(Verb.RESET_FAILURES, service, "");
             case ServiceOrder.Overrule(var service, int node) -> of(Verb.OVERRULE, service, node(node));
             case ServiceOrder.RestartResource(var service, var resource) -> of(Verb.RESTART, service, resource);
             case ServiceOrder.SetManaged(var service, var resource, boolean managed) ->

@@ -24,6 +24,7 @@ import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
 import org.quorate.proof.ProofFiles;
 import org.quorate.rgmanager.agent.AgentRuns;
+import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.agent.EssentialsGuard;
 import org.quorate.rgmanager.agent.Freezes;
 import org.quorate.rgmanager.check.NodeChecks;
@@ -119,9 +120,11 @@ public final class Rgmanager {
             readiness = Optional.of(new ReadinessTests(context.paths(), node, cluster));
             var walks = new WalkKeeper(context.paths(), loop.get().agentRequests(),
                     loop.get().agentRequests()::managers);
+            var disks = DiskList.in(context.paths().runFolder());
+            disks.write(Map.of());
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
                     attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
-                    new DumpFile(context.paths().stateFolder().resolve(DUMP)), walks, this::ended));
+                    new DumpFile(context.paths().stateFolder().resolve(DUMP)), disks, walks, this::ended));
             var stored = attributes.read();
             tell(new ServicesEvent.AttributesRead(stored));
             walks.begin(stored);

@@ -19,6 +19,7 @@ import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
 import org.quorate.rgmanager.agent.AgentRuns;
+import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -100,7 +101,7 @@ final class ServicesLoop implements Closeable {
             EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
-            Rebooter node, DumpFile dump, WalkKeeper walks, BiConsumer<Boolean, String> onEnd) {}
+            Rebooter node, DumpFile dump, DiskList disks, WalkKeeper walks, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
             PeakReports peaks) {
@@ -214,6 +215,8 @@ final class ServicesLoop implements Closeable {
                     links.readiness().start(test, lacks -> tell(new ServicesEvent.ReadinessTested(lacks)));
             case ServicesEffect.CleanedUp() -> links.active().cleaned();
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
+            case ServicesEffect.ListDisks(var identities) ->
+                    files.write(links.disks().path(), () -> links.disks().write(identities));
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> flushed().tell(keepers.request(epoch));
             case ServicesEffect.AnswerAgent answer -> agentRequests.answer(answer);
             case ServicesEffect.Answer(long client, var reply) -> localRequests.answer(client, reply);

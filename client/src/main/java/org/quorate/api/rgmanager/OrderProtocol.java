@@ -28,7 +28,8 @@ public final class OrderProtocol {
                     .with(FIRST + 14, ServiceOrder.CopyBans.class)
                     .with(FIRST + 15, ServiceOrder.ShutDown.class)
                     .with(FIRST + 16, ServiceOrder.RunChecks.class)
-                    .with(FIRST + 17, ServiceOrder.Overrule.class),
+                    .with(FIRST + 17, ServiceOrder.Overrule.class)
+                    .with(FIRST + 18, ServiceOrder.AcceptDisk.class),
             RgProtocol.LOCAL.replies(), RgProtocol.LOCAL.events());
 
     private OrderProtocol() {}

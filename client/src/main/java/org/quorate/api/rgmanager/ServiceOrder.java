@@ -56,6 +56,19 @@ public interface ServiceOrder {
         }
     }
 
+    /**
+     * Says that a disk or volume group of a service was replaced. The cluster forgets its stored identity and the
+     * service's failures, and the next start stores the disk that it finds. It is refused while the service runs.
+     *
+     * @param resource empty for all that the service has
+     */
+    record AcceptDisk(ServiceName service, String resource) implements ServiceOrder {
+        public AcceptDisk {
+            Objects.requireNonNull(service, "service");
+            Objects.requireNonNull(resource, "resource");
+        }
+    }
+
     /** Stops and starts one resource of a running service, with the resources that are nested in it. */
     record RestartResource(ServiceName service, String resource) implements ServiceOrder {
         public RestartResource {

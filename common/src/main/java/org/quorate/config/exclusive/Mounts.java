@@ -33,6 +33,11 @@ public final class Mounts {
         return split(options).anyMatch("localflocks"::equals);
     }
 
+    /** Whether the kernel gives this name in the order in which it finds disks, so that it differs between boots. */
+    public static boolean isKernelName(String device) {
+        return device.matches("/dev/((sd|vd|xvd|hd)[a-z]+\\d*|(nvme\\d+n|loop|nbd|rbd|dm-)\\d+(p\\d+)?)");
+    }
+
     /** Whether this is a cluster file system with its locks in use. */
     static boolean hasClusterLocks(String type, String options) {
         return CLUSTER_TYPES.contains(type) && optionWithoutLocks(options).isEmpty();

@@ -319,6 +319,9 @@ public final class Services {
 
     private void watch() {
         probes.tick();
+        if (probes.disks().takeRelisted()) {
+            readiness.survey();
+        }
         readiness.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();

@@ -449,7 +449,8 @@ final class Rehearsal {
                     ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
                     ServicesEffect.RecordEvent _,
-                    ServicesEffect.CleanedUp _, ServicesEffect.End _ -> { /* no core waits for these */ }
+                    ServicesEffect.CleanedUp _, ServicesEffect.ListDisks _,
+                    ServicesEffect.End _ -> { /* no core waits for these */ }
         }
     }
 

@@ -41,7 +41,8 @@ class AgentFilesTest {
         assertThat(shellFilesThat(file -> !Files.isExecutable(file))).containsExactly("address-shellfuncs",
                 "disk-shellfuncs", "event-shellfuncs", "follow-service", "identity-shellfuncs", "libvirt-shellfuncs",
                 "mount-shellfuncs", "neighbour-shellfuncs", "nfs-shellfuncs", "ocf-shellfuncs", "path-shellfuncs",
-                "postgres-shellfuncs", "process-shellfuncs", "server-shellfuncs", "unit-shellfuncs", "quorate-functions");
+                "postgres-shellfuncs", "process-shellfuncs", "server-shellfuncs", "unit-shellfuncs",
+                "quorate-functions");
     }
 
     private static List<String> shellFilesThat(Predicate<Path> rule) {

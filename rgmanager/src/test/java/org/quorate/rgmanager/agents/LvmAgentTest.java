@@ -34,6 +34,7 @@ class LvmAgentTest {
                 vgs:vg_name | lvs:lv_name) echo "  ${what#vg/}" ;;
                 vgs:vg_tags | lvs:lv_tags) echo "  $(cat $tags)" ;;
                 *:*_autoactivation) [ -e manual ] && echo "  0" || echo "  1" ;;
+                vgs:vg_uuid) cat uuid 2> /dev/null ;;
                 vgs:vg_attr) echo "  $(cat attributes) " ;;
                 lvs:lv_active,lv_attr)
                     for v in $volumes; do [ -e active.$v ] && echo "  active  -wi-a-----" || echo "  -wi-------"; done
@@ -87,6 +88,21 @@ class LvmAgentTest {
         assertThat(folder.resolve("lvm/" + tags)).content().isBlank();
         assertThat(folder.resolve("lvm/active.a")).doesNotExist();
         assertThat(lvm("stop", volume).status()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stored, 0", "other, 1"})
+    void startsAndStopsOnlyTheStoredGroup(String uuid, int status) {
+        node.sh("cd " + folder + "/lvm; echo " + uuid + " > uuid");
+        String[] stored = {"QUORATE_NODE", "node1", "QUORATE_STORED_IDENTITY", "vg=stored"};
+
+        var start = node.agent("lvm", "start", Map.of("vg_name", "vg"), stored);
+        assertThat(start.status()).as(start.output()).isEqualTo(status);
+        assertThat(start.output().contains("run quorate service accept-disk")).isEqualTo(status == 1);
+
+        node.sh("cd " + folder + "/lvm; touch active.a active.b");
+        assertThat(node.agent("lvm", "stop", Map.of("vg_name", "vg"), stored).status()).isZero();
+        assertThat(folder.resolve("lvm/active.a").toFile().exists()).as("the node's own group").isEqualTo(status == 1);
     }
 
     @ParameterizedTest(name = "{0}")

@@ -88,6 +88,7 @@ class FalseFindingsTest extends OnProbedCluster {
 
         world.identities.put("probe fs:disk", "uuid=new");
         mountOnThird("uuid=new");
+        cluster.order(new ServiceOrder.AcceptDisk(A, ""));
 
         assertThat(cluster.act(ENABLE, "a", 1).why()).contains("fs:disk is in use on n3");
     }

@@ -26,6 +26,9 @@ final class SimulatedAgents {
     private final VirtualTime time;
     private final RandomGenerator chance;
     private final List<Call> underWay = new ArrayList<>();
+    private final List<Mount> mounts = new ArrayList<>();
+
+    private record Mount(Node node, ServiceName service, String path, Identity disk) {}
 
     private record Call(Node node, long life, ServicesEffect.RunTheAgent run) {}
 
@@ -39,11 +42,12 @@ final class SimulatedAgents {
         var service = run.service();
         (run.agent().isProbe() ? world.probes : world.calls).add(run);
         boolean installed = told(world.exitCodes, node, run).orElse(0) != AgentExit.NOT_INSTALLED;
-        if (run.agent().operation().equals("start") && installed) {
+        if (run.agent().operation().equals("start") && installed && !isOtherDisk(node, run)) {
             mustBeAlone(node, service);
             if (world.audited && !world.isInstance(service)) {
                 mustBeAlone(node, run);
             }
+            mustBeUnmounted(node, run);
             running(node, service).add(run.agent().node());
         }
         if (run.agent().operation().equals("migrate")) {
@@ -98,6 +102,9 @@ final class SimulatedAgents {
         if (told.isPresent()) {
             return told.get();
         }
+        if (agent.operation().equals("start") && isOtherDisk(node, run)) {
+            return 1;
+        }
         double failures = agent.operation().equals("stop") ? world.stopFailures : world.agentFailures;
         boolean runs = node.running.containsKey(service) && node.running.get(service).contains(agent.node());
         boolean answers = chance.nextDouble() >= failures;
@@ -114,6 +121,31 @@ final class SimulatedAgents {
             world.sent.accept(node);
         }
         return code;
+    }
+
+    /** The disk that a resource's name means on a node. */
+    private Identity diskOf(Node node, ServicesEffect.RunTheAgent run) {
+        String probe = "probe fs:" + run.agent().name();
+        return new Identity(world.identities.getOrDefault(probe + " on " + node.id,
+                world.identities.getOrDefault(probe, "")));
+    }
+
+    private boolean isOtherDisk(Node node, ServicesEffect.RunTheAgent run) {
+        var stored = new Identity(run.agent().environment().getOrDefault("QUORATE_STORED_IDENTITY", ""));
+        return diskOf(node, run).compare(stored) == Identity.Match.OTHER;
+    }
+
+    /** No disk is mounted twice, under whatever names. */
+    private void mustBeUnmounted(Node node, ServicesEffect.RunTheAgent run) {
+        var disk = diskOf(node, run);
+        mounts.removeIf(mount -> !mount.node().running.getOrDefault(mount.service(), new TreeSet<>())
+                .contains(mount.path()) || mount.node() == node && mount.path().equals(run.agent().node()));
+        mounts.stream().filter(mount -> mount.disk().compare(disk) == Identity.Match.SAME).findFirst()
+                .ifPresent(mount -> {
+                    throw new AssertionError(run.agent().node() + " mounts the disk that " + mount.path()
+                            + " has on node " + mount.node().id);
+                });
+        mounts.add(new Mount(node, run.service(), run.agent().node(), disk));
     }
 
     static <T> Optional<T> told(Map<String, T> table, Node node, ServicesEffect.RunTheAgent run) {

@@ -254,6 +254,7 @@ public final class World {
                 node.tests++;
                 node.at(node.testTime, () -> node.tell(new ServicesEvent.ReadinessTested(found)));
             }
+            case ServicesEffect.ListDisks _ -> { /* the simulated tests of readiness are told their results */ }
             case ServicesEffect.CleanedUp() -> node.cleaned = true;
             case ServicesEffect.Answer(long client, var reply) ->
                     answers.put(client, wording.all(RgReply.class, reply));

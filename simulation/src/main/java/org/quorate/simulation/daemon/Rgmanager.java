@@ -323,6 +323,7 @@ public final class Rgmanager {
                 var tested = new ServicesEvent.ReadinessTested(node.site().lacks().of(node.machine().id()));
                 process.at(node.now().plus(node.site().lacks().timeOf(node.machine().id())), () -> on(tested));
             }
+            case ServicesEffect.ListDisks _ -> { /* the scenario decides what a node lacks */ }
             case ServicesEffect.CleanedUp() -> node.machine().runDirectory().put(CLEANED, node.dlmd());
             case ServicesEffect.StoreAttributes(var copy) -> store(copy);
             case ServicesEffect.RecordKeepers(long epoch, var keepers) -> cman.tell(keepers.request(epoch));

@@ -3,6 +3,7 @@ package org.quorate.systemtest.ordinary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
+import org.quorate.systemtest.kit.LoopDevice;
 import org.quorate.systemtest.kit.OwnerWatch;
 import org.quorate.systemtest.kit.Polling;
 
@@ -113,32 +116,62 @@ class DifferingNodesTest extends OnDifferingNodes {
     @Test
     @Order(2)
     void anOwnDiskOutsideTheDomainHoldsUpNoFailover() {
-        failOverBesideOwnDisk("pair");
+        failOverBesideOwnDisk("pair", "node2");
     }
 
     @Test
     @Order(2)
     @Tag("nightly")
-    void anOwnDiskInsideTheDomainIsPassedOverAndSurvivesAReboot() {
-        failOverBesideOwnDisk("all");
-
-        run("quorate service move files node3 --force");
+    void aNodeWithAnOwnDiskUsesTheStoredOneAndKeepsItsOwnOverAReboot() {
+        failOverBesideOwnDisk("all", "node3");
         assertThat(differences.damage()).isEmpty();
+
+        exits(0, "quorate service move files node2");
         awaitOwner("files", "node2");
 
         Upkeep.reboot(cluster, node(3));
         cluster.awaitHealth();
     }
 
-    private void failOverBesideOwnDisk(String domain) {
+    private void failOverBesideOwnDisk(String domain, String successor) {
         configure(files(Differences.DEVICE, "domain='" + domain + "'"));
         awaitOwner("files", "node1");
         var check = run("quorate check --now -t 20 -v");
         assertThat(check.status()).as(check.out()).isLessThan(2);
 
         node(1).powerOff();
-        awaitOwner("files", "node2");
+        awaitOwner("files", successor);
         powerOn(1);
+    }
+
+    @Test
+    @Order(2)
+    void servicesKeepTheirDisksWhenTheNamesAreSwapped(@TempDir Path folder) throws Exception {
+        try (var shop = LoopDevice.create(folder.resolve("shop")); var mail = LoopDevice.create(folder.resolve("mail"));
+                var spare = LoopDevice.create(folder.resolve("spare"))) {
+            String links = "ln -sfn %s /etc/sdx; ln -sfn %s /etc/sdy";
+            List.of(shop, mail, spare).forEach(disk -> Upkeep.sh(node(1), "mkfs.ext4 -q " + disk.path()));
+            cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(shop.path(), mail.path())));
+            try {
+                configure("""
+                        <service name='shop' domain='pair'><fs name='shop' device='/etc/sdx' mountpoint='/run/shop'/>
+                        </service><service name='mail' domain='pair'>
+                        <fs name='mail' device='/etc/sdy' mountpoint='/run/mail'/></service>""");
+                Upkeep.sh(node(2), links.formatted(mail.path(), shop.path()));
+
+                exits(0, "quorate service move mail node2");
+                assertThat(NodeFiles.mountPoints(node(2), shop.path())).isEmpty();
+                assertThat(NodeFiles.mountPoints(node(2), mail.path())).containsExactly("/run/mail");
+                assertThat(run("quorate check --now -t 20").out()).doesNotContain("unmount");
+
+                exits(0, "quorate service stop mail");
+                cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(shop.path(), spare.path())));
+                exits(0, "quorate service accept-disk mail && quorate service start mail node2");
+                assertThat(NodeFiles.mountPoints(node(2), spare.path())).containsExactly("/run/mail");
+            } finally {
+                configure("");
+            }
+        }
     }
 
     @Test

@@ -77,13 +77,18 @@ public final class AttributeNames {
         return OWN + "data-" + service;
     }
 
-    /** A passing value of the whole cluster: the identity of a disk, volume group or VM on its last owner. */
+    /** A value of the whole cluster: the identity of a VM on its last owner, or one of the {@link StoredDisks}. */
     public static String identity(String part) {
         return IDENTITY + part;
     }
 
     public static boolean isIdentity(String name) {
         return name.startsWith(IDENTITY);
+    }
+
+    /** The name of the part that an attribute of {@link #identity} is about. */
+    static String identifiedPart(String name) {
+        return name.substring(IDENTITY.length());
     }
 
     /** Set by an agent that wants no instance on the node. */

@@ -46,6 +46,7 @@ public final class AttributeTable {
     private final OrderView orders = new OrderView(this);
     private final Reservations reservations = new Reservations();
     private final Sightings sightings = new Sightings(this);
+    private final StoredDisks disks = new StoredDisks(this);
 
     public AttributeTable(int self) {
         this.self = self;
@@ -62,6 +63,7 @@ public final class AttributeTable {
         copy.values().forEach(value -> values.put(value, value));
         reservations.replace(copy.values());
         sightings.reread();
+        disks.reread();
         stored = copy.stamp();
         view = copy.view();
     }
@@ -95,6 +97,7 @@ public final class AttributeTable {
                 .forEach(value -> values.put(value, value));
         passing = new Stamp(epoch, 0);
         sightings.reread();
+        disks.reread();
         orders.judge(startOf);
         hadKeepers = recorded.era() > 0 || stored.era() > 0;
         missed = read.missed();
@@ -158,6 +161,7 @@ public final class AttributeTable {
             values.put(write, write.ofStart(nodeStart));
         }
         sightings.written(write);
+        disks.written(write);
         if (write.forever()) {
             stored = stored.next();
             if (write.node() == 0) {
@@ -178,6 +182,7 @@ public final class AttributeTable {
     public void forget() {
         values.keySet().removeIf(value -> !value.forever());
         sightings.reread();
+        disks.reread();
         passing = Stamp.NONE;
         complete = false;
         keeps = false;
@@ -209,6 +214,10 @@ public final class AttributeTable {
 
     public Sightings sightings() {
         return sightings;
+    }
+
+    public StoredDisks disks() {
+        return disks;
     }
 
     public Reservations reservations() {

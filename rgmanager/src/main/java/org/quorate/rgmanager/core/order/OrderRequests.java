@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
@@ -12,6 +13,7 @@ import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.readiness.Readiness;
@@ -99,6 +101,7 @@ public final class OrderRequests {
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
             case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);
             case ServiceOrder.Overrule(var service, int node) -> overrule(client, service, node);
+            case ServiceOrder.AcceptDisk(var service, var name) -> acceptDisk(client, service, name);
             case ServiceOrder.RestartResource(var service, var name) ->
                     forResource(client, service, name, Kind.RESTART);
             case ServiceOrder.SetManaged(var service, var name, boolean managed) ->
@@ -155,6 +158,28 @@ public final class OrderRequests {
                     + context.nameOf(node));
         } else {
             send(client, service, node, Kind.OVERRULE);
+        }
+    }
+
+    /** The writes reach all members before the order that follows them, so its answer confirms both. */
+    private void acceptDisk(long client, ServiceName service, String name) {
+        var by = context.configuration();
+        var all = Stream.of(service, ReplicatedServices.instance(service, context.self()))
+                .flatMap(unit -> by.root(unit).stream()).flatMap(TreeNode::subtree)
+                .flatMap(use -> by.diskAt(use.path()).stream()).toList();
+        var named = all.stream().filter(disk -> name.isEmpty() || name.equals(disk.use().resource().name())
+                || name.equals(disk.use().resource().fullName())).toList();
+        if (!isDeclared(service)) {
+            refuse(client, ServiceResult.NO_SERVICE, router.unknown(service));
+        } else if (named.isEmpty()) {
+            refuse(client, ServiceResult.INVALID, service + " has no disk or volume group" + (all.isEmpty() ? ""
+                    : " " + name + "; it has " + all.stream().map(disk -> disk.use().resource().fullName())
+                            .collect(Collectors.joining(", "))));
+        } else if (context.record(service).is(ServiceState.STARTED)) {
+            refuse(client, ServiceResult.INVALID, service + " runs, and keeps its disks while it does; stop it first");
+        } else {
+            probes.disks().accept(service, named);
+            send(client, service, 0, Kind.RESET_FAILURES);
         }
     }
 

@@ -57,6 +57,11 @@ public record Identity(String text) {
         return Match.UNKNOWN;
     }
 
+    /** Each mark as it is written. Two identities of the same object have at least one in common. */
+    public List<String> words() {
+        return isKnown() ? List.of(text.split(" ")) : List.of();
+    }
+
     private List<MatchResult> marks() {
         return MARK.matcher(text).results().toList();
     }

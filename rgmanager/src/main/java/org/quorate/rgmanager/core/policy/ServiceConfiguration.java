@@ -26,6 +26,7 @@ import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.domain.ScoreReason;
+import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.rule.ActionRule;
@@ -57,6 +58,10 @@ public final class ServiceConfiguration {
     private final Map<ServiceName, SortedSet<Part>> parts = new LinkedHashMap<>();
     /** By the path of a tree's node: what that is, without what is below it. */
     private final Map<String, SortedSet<Part>> partsOfNodes = new LinkedHashMap<>();
+    /** By the path of a tree's node, its disk if it has one; fixed after construction. */
+    private final Map<String, Disk> disks = new LinkedHashMap<>();
+    /** The first service that has each of those; fixed after construction. */
+    private final Map<Part, ServiceName> diskUsers = new LinkedHashMap<>();
     /** The position of each service in {@link #services}; fixed after construction. */
     private final Map<ServiceName, Integer> positions = new LinkedHashMap<>();
     /** By service, those that depend on it, in document order; fixed after construction. */
@@ -109,6 +114,10 @@ public final class ServiceConfiguration {
         roots.put(name, root);
         var all = new TreeSet<Part>();
         addParts(root, all);
+        root.subtree().flatMap(use -> Disk.of(use).stream()).forEach(disk -> {
+            disks.put(disk.use().path(), disk);
+            diskUsers.putIfAbsent(disk.part(), name);
+        });
         parts.put(name, Collections.unmodifiableSortedSet(all));
     }
 
@@ -264,6 +273,21 @@ public final class ServiceConfiguration {
     /** The parts of one node of a resource tree, without those of its children. */
     public SortedSet<Part> partsOf(String node) {
         return partsOfNodes.getOrDefault(node, Collections.emptySortedSet());
+    }
+
+    /** The disk or volume group of one node of a resource tree. */
+    public Optional<Disk> diskAt(String node) {
+        return Optional.ofNullable(disks.get(node));
+    }
+
+    /** The disks and volume groups of all services. */
+    public Stream<Disk> disks() {
+        return disks.values().stream();
+    }
+
+    /** The service that has a disk; empty if the part is none of this configuration. */
+    public Optional<ServiceName> userOf(Part disk) {
+        return Optional.ofNullable(diskUsers.get(disk));
     }
 
     /** The parts of a service that may be active on this node. */

@@ -39,7 +39,7 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
     private Credence ofCopy(Reading reading) {
         var use = reading.use();
         boolean hasNoNamesakes = PartNames.isIdentifiable(use) && PartNames.identified(use).isEmpty();
-        if (hasNoNamesakes || identities.match(reading) == Match.SAME) {
+        if (hasNoNamesakes || identities.match(reading, scope) == Match.SAME) {
             return Credence.FULL;
         }
         // A program on the node's own disk, or a volume of its own group, is its own too.
@@ -48,7 +48,7 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
         }
         if (PartNames.identified(use).isPresent()) {
             // If the other nodes have another object, a start there adds no owner to this one.
-            boolean differs = identities.match(reading) == Match.OTHER;
+            boolean differs = identities.match(reading, scope) == Match.OTHER;
             return differs && credibility.doubts(reading) ? Credence.DOUBTED
                     : scope.mayRunHere() && !differs ? Credence.FULL : Credence.NAME_ONLY;
         }
@@ -60,7 +60,7 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
 
     /** Until a service has had an owner, a permitted node that runs a resource as configured is as good as one. */
     private boolean isNamesake(Reading reading) {
-        return reading.is(State.ACTIVE, State.MISPLACED) && identities.match(reading) == Match.OTHER
+        return reading.is(State.ACTIVE, State.MISPLACED) && identities.match(reading, scope) == Match.OTHER
                 && !(reading.is(State.ACTIVE) && scope.mayRunHere() && identities.isMissing(reading.use()));
     }
 
@@ -85,8 +85,8 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
                 && has(other, Credence.FULL) && !isUncompared(other));
     }
 
-    /** After a stop of all nodes, one that is alone cannot tell its own disk from the shared one. */
+    /** Before a first start, a node that is alone cannot tell its own disk from the shared one. */
     private boolean isUncompared(Reading reading) {
-        return reading.identity().isKnown() && identities.match(reading) == Match.UNKNOWN;
+        return reading.identity().isKnown() && identities.match(reading, scope) == Match.UNKNOWN;
     }
 }

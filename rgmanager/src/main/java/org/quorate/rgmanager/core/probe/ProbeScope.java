@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
+import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
@@ -39,6 +40,10 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
     /** Whether cluster.conf lets a resource be probed here. An owner tells identities in any case. */
     private boolean isWanted(TreeNode use) {
         return purpose == ProbePurpose.IDENTITY || use.isProbedOn(by.nameOf(context.self()));
+    }
+
+    Optional<Disk> disk(TreeNode use) {
+        return by.diskAt(use.path());
     }
 
     boolean mayRunHere() {
@@ -84,12 +89,15 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
     /** Whether a candidate is probed now. Locks and status checks already cover what the cluster runs here. */
     boolean includes(TreeNode use) {
         if (purpose == ProbePurpose.IDENTITY) {
-            return isHeldHere() && context.record(service).is(STARTED) && PartNames.identified(use).isPresent();
+            return isHeldHere() && context.record(service).is(STARTED)
+                    && disk(use).map(disk -> context.attributes().disks().identity(disk.part()).isEmpty())
+                            .orElseGet(() -> PartNames.identified(use).isPresent());
         }
         if (use.role() == Role.REPLICA) {
             return includesRole();
         }
         return includesOwn(service) || by.partsOf(use.path()).stream()
+                .flatMap(part -> Stream.concat(Stream.of(part), context.attributes().disks().aliases(part).stream()))
                 .noneMatch(part -> context.parts().isInUse(part, by) && !isLockedForStart(part));
     }
 

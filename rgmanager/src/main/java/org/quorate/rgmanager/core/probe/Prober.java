@@ -19,6 +19,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.walk.WalkStep;
+import org.quorate.rgmanager.core.worker.DiskCalls;
 import org.quorate.rgmanager.core.worker.PlanVariables;
 import org.quorate.rgmanager.core.worker.Workers;
 
@@ -194,8 +195,11 @@ final class Prober {
         var plain = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
                 ? WalkStep.RunAgent.of(use, "status", 0) : WalkStep.RunAgent.search(use)).orElseThrow().asProbe();
         var asked = scope.purpose() == ProbePurpose.ROUTINE ? plain : plain.identifying();
-        var call = identities.ofOwner(use).filter(_ -> !scope.isHeldHere())
+        var looking = identities.ofOwner(use).filter(_ -> !scope.isHeldHere())
                 .map(owners -> asked.lookingFor(owners.text())).orElse(asked);
+        var call = scope.disk(use).map(disk -> new DiskCalls(scope.service(), disk, context.attributes().disks()))
+                .map(disk -> scope.purpose() == ProbePurpose.IDENTITY ? disk.identify() : disk.withIdentity(looking))
+                .orElse(looking);
         var caller = Probes.caller(scope.service());
         if (use.role() == Role.REPLICA) {
             context.calls().beginFor(scope.instance(), caller, new PlanVariables(scope.by(), scope.service(),
@@ -235,7 +239,7 @@ final class Prober {
         run.readings.removeIf(reading -> !isToProbe(scope, reading.use()));
         var evidence = new Evidence(scope, credibility, identities, run.readings);
         if (scope.purpose() == ProbePurpose.IDENTITY) {
-            run.readings.forEach(identities::publish);
+            run.readings.forEach(reading -> identities.publish(reading, scope));
         } else {
             run.readings.forEach(reading -> credibility.learn(reading, scope, run.starts));
             conclude(new ProbeResult(scope, evidence));
@@ -267,7 +271,8 @@ final class Prober {
             }
             writes.probed(scope.standing(), result.sighting());
             if (!scope.isHeldHere() && result.evidence().readings().stream().anyMatch(reading ->
-                    reading.is(Reading.State.ACTIVE, Reading.State.MISPLACED) && identities.takeUncompared(reading))) {
+                    reading.is(Reading.State.ACTIVE, Reading.State.MISPLACED)
+                            && identities.takeUncompared(reading, scope))) {
                 uncompared.add(scope.service());
             }
         }

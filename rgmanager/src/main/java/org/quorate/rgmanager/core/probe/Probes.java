@@ -33,6 +33,7 @@ public final class Probes {
     private final CoreContext context;
     private final Workers workers;
     private final SightingWrites sightings;
+    private final DiskWrites disks;
     private final Prober prober;
     private final ProbeRounds rounds;
     private final ProbeSchedule schedule;
@@ -58,7 +59,8 @@ public final class Probes {
         this.workers = workers;
         var credibility = new Credibility();
         sightings = new SightingWrites(context, workers, writes, credibility);
-        prober = new Prober(context, workers, sightings, credibility, new Identities(context, writes));
+        disks = new DiskWrites(context, writes);
+        prober = new Prober(context, workers, sightings, credibility, new Identities(context, writes, disks));
         rounds = new ProbeRounds(context, prober);
         schedule = new ProbeSchedule(context, workers, prober);
         probedVersion = context.configuration().version();
@@ -86,6 +88,10 @@ public final class Probes {
 
     public SightingWrites sightings() {
         return sightings;
+    }
+
+    public DiskWrites disks() {
+        return disks;
     }
 
     /** Runs {@code then} once all members have probed these services. */
@@ -185,6 +191,7 @@ public final class Probes {
     /** Another configuration is in use. */
     public void configured(ServiceConfiguration old) {
         sightings.configured(old);
+        disks.configured(old);
         var now = context.configuration();
         var kept = now.declared().stream().flatMap(service -> now.parts(service).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -224,6 +231,7 @@ public final class Probes {
     /** A record was replaced. */
     public void written(ServiceRecord before, GroupMessage.Write write) {
         sightings.written(before, write);
+        disks.written(write);
         context.startProbes().written(before, write.record());
         replaced(before, write.record());
     }
@@ -236,13 +244,14 @@ public final class Probes {
 
     /** Takes the end of an agent call if it was a probe, and returns whether it was. */
     public boolean agentEnded(ServicesEvent.AgentEnded ended) {
-        return prober.agentEnded(ended);
+        return prober.agentEnded(ended) || disks.agentEnded(ended);
     }
 
     /** A few seconds have passed. */
     public void tick() {
         if (context.agreed()) {
             prober.identities().compareAgain();
+            disks.tick();
             schedule.tick();
         }
     }
@@ -258,6 +267,7 @@ public final class Probes {
         if (!prober.mayProbe()) {
             prober.abandon();
         }
+        disks.look();
         while (!written.isEmpty()) {
             written.remove().run();
         }

@@ -69,7 +69,8 @@ public final class AttributeWrites {
         }
     }
 
-    void write(NodeAttribute attribute, Consumer<Boolean> then) {
+    /** Sends a write; {@code then} hears whether it is delivered, and stored if it lasts forever. */
+    public void write(NodeAttribute attribute, Consumer<Boolean> then) {
         if (isAlone()) {
             // Agents repeat a failed write until it succeeds, also in a stop that has to end without quorum.
             if (!attribute.forever() && attribute.node() == context.self()) {

@@ -20,6 +20,8 @@ public final class AgentExit {
     public static final int MISPLACED = 160;
     /** Any action of the suite's agents: the resource is something that the node lives on, and was left alone. */
     public static final int ESSENTIAL = 161;
+    /** In place of the probe before a start: the disk that it has found is not the resource's. No agent gives it. */
+    public static final int OTHER_DISK = -2;
     /** It works, but not as it should; OCF 1.1. */
     public static final int DEGRADED = 190;
     /** A promoted resource works, but not as it should; OCF 1.1. */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.time.Moment;
 
 /** The results of this node's agent calls that no other node needs. */
@@ -21,6 +22,8 @@ public final class LocalFindings {
     private final SortedSet<ServiceName> certain = new TreeSet<>();
     /** The latest failure of each service or instance here. Only answers to commands depend on it. */
     private final SortedMap<ServiceName, Failure> failures = new TreeMap<>();
+    /** By service, the disk whose identity its running agent call is to tell before a start. */
+    private final SortedMap<ServiceName, Disk> identifying = new TreeMap<>();
 
     /**
      * An operation that an agent has failed.
@@ -49,6 +52,15 @@ public final class LocalFindings {
     /** Whether a resource was active before the cluster started it, and may need no start; true only once. */
     public boolean takeActive(ServiceName service, String resource) {
         return active.containsKey(service) && active.get(service).remove(resource);
+    }
+
+    public void identifying(ServiceName service, Disk disk) {
+        identifying.put(service, disk);
+    }
+
+    /** The disk that the ended call of a service was to identify, if it was such a call. */
+    public Optional<Disk> takeIdentifying(ServiceName service) {
+        return Optional.ofNullable(identifying.remove(service));
     }
 
     public void certain(ServiceName service) {

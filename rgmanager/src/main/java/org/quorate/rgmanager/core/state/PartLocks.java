@@ -23,6 +23,9 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
  * <p>What one configuration gives to several services is locked in a mode that several nodes can hold, unless
  * it is exclusive: then one service has it, and the others wait. When an update makes a part exclusive or ends that,
  * its lock is released after the stop and acquired again, since the old mode protects what ran by the old definition.
+ *
+ * <p>A disk is locked by its identity: a start also takes the locks of all other names under which that is stored. The
+ * user of each name holds at least its own lock, even with release 0.6.0, so no two can have the disk.
  */
 public final class PartLocks {
     private final CoreContext context;
@@ -145,7 +148,7 @@ public final class PartLocks {
      * @return whether it has all by now
      */
     public boolean take(ServiceName service, ServiceConfiguration by) {
-        for (var part : by.parts(service)) {
+        for (var part : needed(service, by)) {
             if (reserver(part).isPresent() && !uses(service, part)) {
                 // The lock must stay free for the node that has reserved it.
                 giveUp(service, claimed(service).stream().filter(part::equals).toList(), part + " is reserved");
@@ -161,6 +164,18 @@ public final class PartLocks {
         return true;
     }
 
+    /** The parts of a service, and the other names of its disks. */
+    private SortedSet<Part> needed(ServiceName service, ServiceConfiguration by) {
+        var needed = new TreeSet<>(by.parts(service));
+        by.parts(service).forEach(part -> needed.addAll(context.attributes().disks().aliases(part)));
+        return needed;
+    }
+
+    /** Another name of a disk whose lock a service lacks, because it was stored after the service took its locks. */
+    public Optional<Part> unlockedAlias(ServiceName service, Part disk) {
+        return context.attributes().disks().aliases(disk).stream().filter(alias -> !uses(service, alias)).findFirst();
+    }
+
     /**
      * Queues for the parts of a service that another node still holds, up to the first that it does not hold alone.
      * The order of the locks is kept: one that is granted before an earlier one is released at once.
@@ -169,13 +184,14 @@ public final class PartLocks {
      */
     public void queueAhead(ServiceName service, BooleanSupplier hasLock) {
         var by = context.configuration();
-        for (var part : by.parts(service)) {
+        var needed = needed(service, by);
+        for (var part : needed) {
             if (by.isShared(part) || entries.containsKey(part) || reserver(part).isPresent()) {
                 return;
             }
             take(service, part, by);
             entries.get(part).turn = Optional.of(new Turn(service, () -> hasLock.getAsBoolean()
-                    && by.parts(service).headSet(part).stream().allMatch(earlier -> isGrantedTo(service, earlier))));
+                    && needed.headSet(part).stream().allMatch(earlier -> isGrantedTo(service, earlier))));
         }
     }
 
@@ -270,7 +286,7 @@ public final class PartLocks {
      * @param inUse what ran when the configuration before it had been stopped where it changed
      */
     public void reduce(ServiceName service, Collection<Part> inUse) {
-        var parts = context.configuration().parts(service);
+        var parts = needed(service, context.configuration());
         var lost = claimed(service).stream().filter(part -> !parts.contains(part)).toList();
         for (var part : lost) {
             var entry = entries.get(part);

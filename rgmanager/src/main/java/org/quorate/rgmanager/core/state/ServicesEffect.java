@@ -226,6 +226,14 @@ public sealed interface ServicesEffect {
         }
     }
 
+    /** The agents' tests of readiness are to know these stored identities, each by {@code TYPE:NAME} of its disk. */
+    record ListDisks(SortedMap<String, String> identities) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "";
+        }
+    }
+
     /** cmand is to name these keepers of the stored attributes in a voting record, unless the epoch is over. */
     record RecordKeepers(long epoch, Keepers keepers) implements ServicesEffect {
         @Override

@@ -50,6 +50,8 @@ final class TreeRun {
     private boolean heldUp;
     /** The start that waits for the running call to tell whether its resource is still active. */
     private Optional<RunAgent> adopting = Optional.empty();
+    /** The start that waits for the running call to tell the identity of its disk. */
+    private Optional<RunAgent> identifying = Optional.empty();
 
     private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {
         this.service = service;
@@ -108,6 +110,9 @@ final class TreeRun {
         if (adopting.isPresent()) {
             return adoptOrStart(adopting.get(), told);
         }
+        if (identifying.isPresent()) {
+            return startIdentified(identifying.get(), told);
+        }
         var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
             // It says nothing about the resource, which is checked again if it stays.
@@ -133,12 +138,47 @@ final class TreeRun {
     private Optional<Outcome> adoptOrStart(RunAgent start, AgentEnded searched) {
         adopting = Optional.empty();
         if (searched.exitCode() != 0) {
-            run(start);
-            return Optional.empty();
+            return begin(start);
         }
         new Decisions(context).tell(service, "adopt " + start.type() + ":" + start.name() + " on "
                 + context.nameOf(context.self()), "it is active already");
         return advance(walk.on(new OperationEnded(start.node(), 0), context.now()));
+    }
+
+    /** Runs a call. The start of a disk first needs its identity, and the locks of its other names. */
+    private Optional<Outcome> begin(RunAgent call) {
+        var disk = diskOf(call).filter(_ -> call.operation().equals("start"));
+        var alias = disk.flatMap(calls -> context.parts().unlockedAlias(service, calls.disk().part()));
+        if (alias.isPresent()) {
+            return refuse(call, "its disk has just been stored as " + alias.get() + " too");
+        }
+        disk.filter(DiskCalls::needsIdentifying).ifPresentOrElse(calls -> {
+            identifying = Optional.of(call);
+            context.findings().identifying(service, calls.disk());
+            running = Optional.of(calls.identify());
+            context.calls().begin(service, calls.identify(), priority, ticket);
+        }, () -> run(call));
+        return Optional.empty();
+    }
+
+    private Optional<Outcome> startIdentified(RunAgent start, AgentEnded identified) {
+        identifying = Optional.empty();
+        if (identified.exitCode() == AgentExit.OTHER_DISK) {
+            return refuse(start, identified.output());
+        }
+        run(start);
+        return Optional.empty();
+    }
+
+    private Optional<Outcome> refuse(RunAgent start, String why) {
+        context.say(Weight.WARNING, service + ": " + start.subject() + " is refused: " + why);
+        failures.add(start, new AgentEnded(service, start.node(), 1, why, AgentEnded.Cause.EXITED));
+        return advance(walk.on(new OperationEnded(start.node(), 1), context.now()));
+    }
+
+    private Optional<DiskCalls> diskOf(RunAgent call) {
+        return configuration.diskAt(call.node())
+                .map(disk -> new DiskCalls(service, disk, context.attributes().disks()));
     }
 
     /** The call that confirms what a probe has found, if this is the start of such a resource. */
@@ -150,7 +190,8 @@ final class TreeRun {
     }
 
     private void run(RunAgent call) {
-        var agent = isLastResort(call) ? call.asLastResort() : call;
+        var marked = isLastResort(call) ? call.asLastResort() : call;
+        var agent = diskOf(call).map(disk -> disk.withIdentity(marked)).orElse(marked);
         running = Optional.of(agent);
         boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
         var place = repairs ? AgentPriority.RECOVERY : priority;
@@ -254,8 +295,7 @@ final class TreeRun {
                 case RunAgent agent -> {
                     var search = searchBefore(agent);
                     adopting = search.map(_ -> agent);
-                    run(search.orElse(precaution ? agent.asPrecaution() : agent));
-                    return Optional.empty();
+                    return begin(search.orElse(precaution ? agent.asPrecaution() : agent));
                 }
                 case Announce(var line) -> {
                     context.say(Weight.DETAIL, line);

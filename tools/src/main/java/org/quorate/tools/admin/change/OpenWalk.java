@@ -17,7 +17,8 @@ public record OpenWalk(Paths paths) {
     public static final String ADOPTED = WalkNote.ATTRIBUTE + "-adopted";
 
     private static final List<String> REPAIRS = Stream.of("start", "resume", "accept", "fence confirm", "service clear",
-            "service overrule", "service resume", "service start", "service unlock").map("quorate "::concat).toList();
+            "service accept-disk", "service overrule", "service resume", "service start", "service unlock")
+            .map("quorate "::concat).toList();
 
     private WalkStore.Values values() {
         return WalkStore.Values.of(paths);

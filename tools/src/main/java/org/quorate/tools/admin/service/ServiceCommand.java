@@ -53,6 +53,10 @@ public final class ServiceCommand {
         Draft of(ServiceDrafts drafts) throws IOException;
     }
 
+    private interface DiskEdit {
+        Draft of(ServiceDrafts drafts, StableNames names) throws IOException;
+    }
+
     /** For picocli. */
     public ServiceCommand() {}
 
@@ -70,7 +74,7 @@ public final class ServiceCommand {
         }
         var place = before.or(() -> after).map(resource -> new ServiceDrafts.Place(resource, before.isPresent()));
         var parsed = ResourceWords.parse(ServiceName.parse(service).name(), words, new Agents(Paths.ofSystem()));
-        return edit(options, "add", service, drafts -> drafts.add(parsed, place));
+        return editDisks(options, "add", service, (drafts, names) -> drafts.add(names.in(parsed), place));
     }
 
     @Command(name = "remove", description = "Stop a service, or one of its resources, and remove it.")
@@ -95,12 +99,13 @@ public final class ServiceCommand {
         }
         var interval = time("--check", check);
         var timeout = limit.isPresent() ? Optional.of(ActionLimit.parse(limit.get())) : Optional.<ActionLimit>empty();
-        return edit(options, "set", service, drafts -> {
+        return editDisks(options, "set", service, (drafts, names) -> {
             var draft = check.isEmpty() ? drafts.file() : drafts.checkEvery(resource.orElseThrow(), interval);
             if (timeout.isPresent()) {
                 draft = new ServiceDrafts(draft, service).limit(resource.orElseThrow(), timeout.get());
             }
-            return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, settings);
+            var stable = resource.isEmpty() ? settings : names.in(drafts.typeOf(resource.get()), settings);
+            return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, stable);
         });
     }
 
@@ -187,6 +192,14 @@ public final class ServiceCommand {
         return options.run(paths -> new ServiceOrders(paths, service).overrule(node));
     }
 
+    @Command(name = "accept-disk", description = "Let a service start on a disk or volume group that has replaced the"
+            + " stored one.", footer = "First make sure that the configured name leads to the new disk on all nodes.")
+    int acceptDisk(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE, description = "Without one, all disks of the service.")
+            Optional<String> resource) throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).acceptDisk(resource));
+    }
+
     @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")
     int pause(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
@@ -256,10 +269,17 @@ public final class ServiceCommand {
 
     private static int edit(ChangeOptions options, String verb, String service, Edit edit)
             throws IOException, InterruptedException {
+        return editDisks(options, verb, service, (drafts, _) -> edit.of(drafts));
+    }
+
+    private static int editDisks(ChangeOptions options, String verb, String service, DiskEdit edit)
+            throws IOException, InterruptedException {
         return options.run(paths -> {
             var active = ActiveConfig.read(paths);
-            return new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service)),
+            var names = StableNames.ofThisNode(active.names().root());
+            var change = new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service), names),
                     "quorate service " + verb).plan();
+            return change.with(names.effect().and(change.effect()));
         });
     }
 

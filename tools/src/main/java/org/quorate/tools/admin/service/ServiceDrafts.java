@@ -97,6 +97,11 @@ public record ServiceDrafts(Draft file, String service) {
         });
     }
 
+    /** The name of a resource's element, such as {@code fs}. */
+    String typeOf(String resource) throws WrongInput {
+        return use(file.names(), resource).name();
+    }
+
     /** Sets the interval of a resource's usual check. */
     Draft checkEvery(String resource, Duration interval) throws WrongInput {
         String seconds = Long.toString(interval.toSeconds());

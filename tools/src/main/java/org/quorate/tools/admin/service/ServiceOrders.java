@@ -274,6 +274,14 @@ public final class ServiceOrders {
                 .reduce(Effect.NONE, Effect::and).and(change.effect()));
     }
 
+    PlannedChange acceptDisk(Optional<String> resource) throws IOException {
+        var change = active.planned(List.of(new Plan.Step(Plan.Action.ACCEPT_DISK, name.text(), "",
+                resource.orElse(""))));
+        return change.with(Effect.NONE.noting("The next start of " + name + " stores the "
+                + resource.map(one -> "disk that its node has for " + one).orElse("disks that its node has")
+                + ", and all nodes then refuse any other.").and(change.effect()));
+    }
+
     PlannedChange pause(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.UNMANAGE, resource.get());
