@@ -45,7 +45,7 @@ prepare_nightly() {
     prepare
     apt-get install -yq --no-install-recommends redis-server nginx jq pgbackrest haproxy ufw \
         openipmi ipmitool snmp snmpd gnupg apt-utils python3 createrepo-c dnf debian-archive-keyring \
-        libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients socat \
+        libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients socat libpam-systemd dbus \
         qemu-user-static gcc-aarch64-linux-gnu libc6-dev-arm64-cross patroni python3-etcd etcd-server
     # Debian has one version of PostgreSQL. Without micromamba, the tests of the others are skipped, and that fails.
     if command -v micromamba > /dev/null; then

@@ -48,7 +48,7 @@ class NightlyTest {
                 use qdisk/DiskTest 'class DiskTest extends BaseTest {'
                 use qdisk/BaseTest 'class BaseTest implements DiskCases {'
                 use qdisk/Disks systemtest.kit.Loop
-                add trio/MixedTest nightly installed part-careless part-upgrades
+                add trio/MixedTest nightly installed part-gfs2 part-upgrades
                 add trio/QuickTest
                 git init -q; git add .; git -c user.name=Test -c user.email=root@localhost commit -qm first
                 """).text();
@@ -79,7 +79,7 @@ class NightlyTest {
         DiskTest                   | 0      | qdisk                                                | ''
         systemtest.qdisk.DiskTest  | 0      | qdisk                                                | ''
         qdisk/DiskTest.java        | 0      | qdisk                                                | ''
-        MixedTest                  | 0      | upgrades careless-1 careless-2 careless-3 careless-4 | ''
+        MixedTest                  | 0      | upgrades gfs2-1 gfs2-2                               | ''
         QuickTest                  | 0      | ''                                                   | run in .ci/run
         DiskCases                  | 0      | qdisk                                                | ''
         LostCases                  | 2      | ''                                                   | no test class

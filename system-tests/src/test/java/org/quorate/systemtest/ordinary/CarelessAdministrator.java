@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,10 @@ import org.quorate.systemtest.kit.OwnerWatch;
 import org.quorate.systemtest.kit.Polling;
 
 /**
- * Random commands with typing mistakes, stale files, interruptions, forgotten pauses and work by hand. The
- * administrator never starts a second copy, so any second owner is the cluster's. No command may harm what is a node's
- * own, and no {@linkplain Differences difference} between the nodes may keep a service down.
+ * Random commands with typing mistakes, stale files, interruptions, forgotten pauses and work by hand, among
+ * crashes, power cuts and users' shells. The administrator never starts a second copy, so any second owner is the
+ * cluster's. No command may harm what is a node's own or get a node fenced, and no {@linkplain Differences difference}
+ * between the nodes may keep a service down.
  */
 final class CarelessAdministrator {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -48,9 +50,18 @@ final class CarelessAdministrator {
             sed "s/config_version=.$version./config_version='$((version + 1))'/; s/%s/OWN/" \\
                 /etc/cluster/cluster.conf > /run/copy
             ccs_tool update /run/copy""".formatted(Workloads.ADDRESS));
-    /** The kinds and names of the warnings that the differences between the nodes deserve. */
+    private static final List<String> UNMOUNTS = List.of("service move SERVICE", "service restart SERVICE",
+            "service stop SERVICE --force", "node drain NODE --force");
+    /** Like an interactive shell, it ignores SIGTERM. A line in /tmp/shell ends it. */
+    private static final String SHELL = """
+            mkfifo /tmp/shell; cd %s
+            setsid setpriv --reuid=65534 --regid=65534 --clear-groups sh -c 'trap "" TERM; read -r _ < /tmp/shell' \\
+                < /dev/null > /dev/null 2>&1 &""";
+    /** The kinds and names of the warnings that the differences between the nodes and the crashes deserve. */
     private static final Set<String> KNOWN_WARNINGS = Set.of("node-lacks [\"wiki\",\"node2\"]",
-            "namesake [\"files\",\"node3\",\"fs:data\"]");
+            "namesake [\"files\",\"node3\",\"fs:data\"]", "service-recovered [\"queue\"]",
+            "service-recovered [\"db\"]");
+    private static final String UNITS = "db.service api.socket";
     /** Longer than the interval of the services' checks. */
     private static final Duration CALM = Duration.ofSeconds(6);
 
@@ -62,6 +73,8 @@ final class CarelessAdministrator {
     private final Optional<ConsoleApi> api;
     /** The services that have been worked on by hand since the last tidying, and their followers. */
     private final Set<String> byHand = new TreeSet<>();
+    /** The services that a command has named since the last tidying. */
+    private final Set<String> named = new TreeSet<>();
     /** A run is long, so it goes on after a wrong answer. */
     private final SoftAssertions judgements = new SoftAssertions();
     private int commands;
@@ -79,7 +92,13 @@ final class CarelessAdministrator {
         boots = new HashMap<>(cluster.boots());
     }
 
-    /** Gives at least so many commands to a cluster of three, and ends with a power cut. */
+    /** The cluster.conf of three nodes, with the settings that {@code quorate setup} writes. */
+    static String configuration() {
+        return Layout.THREE.configuration().replace("<cman/>", "<cman transport='udpu'/>")
+                .replace("<rm ", "<rm keep_orders='1' ");
+    }
+
+    /** Gives at least so many commands to a cluster of three, and ends with each kind of accident. */
     void storm(int count) throws IOException {
         System.out.println("-Dquorate.seed=" + seed + " -Dquorate.commands=" + count);
         try (var watch = new OwnerWatch(Duration.ofMillis(100), workloads::twice)) {
@@ -89,33 +108,72 @@ final class CarelessAdministrator {
     }
 
     private void work(int count) throws IOException {
-        Upkeep.sh(first(), "cat > /etc/storm <<'END'\n" + Layout.THREE.configuration()
+        Upkeep.sh(first(), "cat > /etc/storm <<'END'\n" + configuration()
                 .replace("</rm>", workloads.definitions() + "</rm>") + "END\nsync /etc/storm");
         // It needs force, because node2 lacks a script.
         assertThat(type("config apply /etc/storm --force")).isIn("done", "unchanged");
-        awaitRunning(Workloads.ALL);
+        awaitRunning(workloads.all());
         repairDuringRetries();
         for (int step = 1; commands < count; step++) {
-            switch (chance.nextInt(17)) {
+            workloads.useSocket();
+            switch (chance.nextInt(18)) {
                 case 0, 1 -> mistype();
                 case 2, 3 -> type(filled(oneOf(EDITS)));
                 case 4 -> applyStaleCopy();
                 case 5 -> interrupt(filled(oneOf(chance.nextBoolean() ? ORDERS : EDITS)));
-                case 6 -> workByHand(oneOf(Workloads.DISTINCT));
-                case 7 -> addWhatCannotStart(oneOf(Workloads.SERVICES));
+                case 6 -> workByHand(oneOf(List.of("web", "cache", "files", "report")));
+                case 7 -> addWhatCannotStart(someService());
                 case 8 -> nameAddressOf(oneOf(cluster.nodes()));
+                case 9 -> typeBesideShell(oneOf(UNMOUNTS), someServiceWithDisk());
                 default -> order(filled(oneOf(ORDERS)));
             }
-            if (step % 20 == 0) {
+            if (step % 20 == 5) {
                 tidy();
                 repairDuringRetries();
-            } else if (step % 20 == 5) {
+                meetAccidents();
+            } else if (step % 20 == 10) {
                 cutPowerIfOk();
             }
         }
         tidy();
-        assertThat(cutPowerIfOk()).as("the tidied cluster is OK").isTrue();
+        meetAccidents();
         judgements.assertAll();
+    }
+
+    /** The cluster is tidy, so each of these has only one right outcome. */
+    private void meetAccidents() throws IOException {
+        crash(workloads.underSystemd() ? List.of("queue", "db") : List.of("queue"));
+        assertThat(cutPowerIfOk()).as("the tidied cluster is OK").isTrue();
+        // Two nodes have this disk under its name, so it can move.
+        judgements.assertThat(typeBesideShell("service move SERVICE", "mail")).as("a move beside a shell")
+                .isEqualTo("done");
+        if (workloads.underSystemd()) {
+            for (String service : List.of("report", "proxy", "db", "api")) {
+                workloads.useSocket();
+                judgements.assertThat(type("service move " + service)).as("the move of " + service).isEqualTo("done");
+            }
+        }
+    }
+
+    private void crash(List<String> services) {
+        var before = workloads.now();
+        System.out.println("crash of " + services);
+        services.forEach(workloads::crash);
+        cluster.await("new processes for " + services, () -> {
+            var seen = workloads.now();
+            return services.stream().allMatch(service -> Workloads.ownerOf(service, seen).isPresent()
+                    && Collections.disjoint(Workloads.of(service, seen), before));
+        });
+    }
+
+    /** Types a command while a user's shell is in the file system of a service, if that runs. */
+    private String typeBesideShell(String line, String service) throws IOException {
+        var owner = workloads.owner(service).filter(_ -> !byHand.contains(service));
+        named.add(service);
+        owner.ifPresent(node -> byHand(node, SHELL.formatted(Workloads.MOUNT_POINTS.get(service))));
+        String result = type(line.replace("SERVICE", service).replace("NODE", Workloads.nameOf(owner.orElse(first()))));
+        owner.ifPresent(node -> Upkeep.sh(node, "echo 1<> /tmp/shell; rm /tmp/shell"));
+        return result;
     }
 
     private void order(String line) throws IOException {
@@ -173,7 +231,8 @@ final class CarelessAdministrator {
         if (!type("service " + (chance.nextBoolean() ? "pause " : "stop --force ") + service).equals("done")) {
             return;
         }
-        byHand.addAll(service.equals("files") ? List.of(service) : List.of("web", "cache"));
+        var together = List.of("web", "cache");
+        byHand.addAll(together.contains(service) ? together : List.of(service));
         workloads.stop(service);
         byHand(nodeFor(service), someStarts(service));
         if (chance.nextBoolean()) {
@@ -201,7 +260,7 @@ final class CarelessAdministrator {
                     .hasSize((int) starts.lines().count());
             workloads.stop(service);
         }
-        awaitRunning(Workloads.ALL);
+        awaitRunning(workloads.all());
         awaitCalm();
     }
 
@@ -226,20 +285,31 @@ final class CarelessAdministrator {
      */
     private void tidy() {
         byHand.forEach(workloads::stop);
+        differences.restoreNames();
+        if (workloads.underSystemd()) {
+            cluster.nodes().forEach(node -> Upkeep.sh(node, "systemctl disable " + UNITS));
+        }
+        var seen = workloads.now();
+        var untidy = workloads.services().stream().filter(service -> List.of("wiki", "forum").contains(service)
+                || named.contains(service) || byHand.contains(service) || Workloads.ownerOf(service, seen).isEmpty());
         sh("""
                 quorate resume --force --no-wait
                 sed 's/<clusternode /&maintenance="0" /' /etc/storm | quorate config apply - --force --no-wait
                 for service in %1$s; do clusvcadm -U $service; clusvcadm -d $service; done
                 for service in %1$s; do quorate service clear $service --force --no-wait; done
                 clusvcadm -e forum -m node3
-                for service in web cache files wiki; do clusvcadm -e $service; done"""
-                .formatted(String.join(" ", Workloads.SERVICES)));
+                for service in %1$s; do [ $service = forum ] || clusvcadm -e $service; done"""
+                .formatted(untidy.collect(Collectors.joining(" "))));
         byHand.clear();
-        awaitRunning(Workloads.ALL);
+        named.clear();
+        awaitRunning(workloads.all());
         awaitCalm();
     }
 
-    /** The cluster is OK if its only warnings are the known ones. */
+    /**
+     * The cluster is OK if its only warnings are the known ones. The victim comes back with its disks' names swapped,
+     * and with units that somebody has enabled.
+     */
     private boolean cutPowerIfOk() throws IOException {
         var check = first().run(Cluster.PATIENCE, "quorate", "check", "--now", "-t", "20", "--json");
         var problems = JSON.readTree(check.out()).required("problems").valueStream()
@@ -252,14 +322,29 @@ final class CarelessAdministrator {
         var seen = workloads.now();
         var victim = oneOf(cluster.nodes());
         System.out.println("power cut of node" + victim.number());
+        Differences.swapDisksAtBoot(victim);
+        if (workloads.underSystemd()) {
+            byHand(victim, "systemctl enable " + UNITS);
+        }
         victim.powerOff();
-        awaitRunning(Workloads.ALL.stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
+        awaitRunning(workloads.all().stream().filter(one -> Workloads.ownerOf(one, seen).isPresent()).toList());
         // Fencing leaves a node off that it finds off.
         victim.powerOn();
         cluster.awaitHealth();
         boots.put(victim, cluster.boots().get(victim));
         awaitCalm();
+        moveToSwappedDisks(victim);
         return true;
+    }
+
+    /** The node may refuse the service or find the right disk. Either way, the service runs afterwards. */
+    private void moveToSwappedDisks(Blade node) throws IOException {
+        String service = someServiceWithDisk();
+        if (workloads.owner(service).isPresent() && !byHand.contains(service)) {
+            named.add(service);
+            type("service move " + service + " " + Workloads.nameOf(node) + " --force");
+            awaitRunning(List.of(service));
+        }
     }
 
     /** A node that loses its address is fenced, and gets it back with its boot. */
@@ -304,7 +389,7 @@ final class CarelessAdministrator {
         commands++;
         var report = command.run();
         System.out.println(commands + ": " + title + "\n    " + report);
-        var judge = new ChangeJudge(before, workloads.now(), file.equals(file()));
+        var judge = new ChangeJudge(workloads.services(), before, workloads.now(), file.equals(file()));
         judgements.check(() -> judge.judge(report, byHand));
         assertNodesUnharmed();
         String result = report.path("result").asText();
@@ -329,7 +414,17 @@ final class CarelessAdministrator {
     }
 
     private String filled(String line) {
-        return line.replace("SERVICE", oneOf(Workloads.SERVICES)).replace("NODE", "node" + (1 + chance.nextInt(3)));
+        return line.replace("SERVICE", someService()).replace("NODE", "node" + (1 + chance.nextInt(3)));
+    }
+
+    private String someService() {
+        String service = oneOf(workloads.services());
+        named.add(service);
+        return service;
+    }
+
+    private String someServiceWithDisk() {
+        return oneOf(List.copyOf(Workloads.MOUNT_POINTS.keySet()));
     }
 
     private <T> T oneOf(List<T> choices) {

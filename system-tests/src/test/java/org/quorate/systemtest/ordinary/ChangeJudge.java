@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares what a changing command has said with what the nodes' kernels show before and after it. */
-record ChangeJudge(List<Workloads.Active> before, List<Workloads.Active> after, boolean sameFile) {
+record ChangeJudge(List<String> services, List<Workloads.Active> before, List<Workloads.Active> after,
+        boolean sameFile) {
     private static final Pattern PLACE =
             Pattern.compile("(?:moves to|starts(?: again)? on|adopted on) (node\\d(?: or node\\d)*)");
 
@@ -22,10 +23,10 @@ record ChangeJudge(List<Workloads.Active> before, List<Workloads.Active> after, 
     void judge(JsonNode report, Set<String> byHand) {
         String result = report.path("result").asText();
         if (result.equals("done")) {
-            Workloads.SERVICES.stream().filter(service -> !byHand.contains(service))
+            services.stream().filter(service -> !byHand.contains(service))
                     .forEach(service -> asPreviewed(service, report));
         } else if (result.equals("undone")) {
-            assertThat(Workloads.SERVICES).as("all that ran runs again").allMatch(service -> byHand.contains(service)
+            assertThat(services).as("all that ran runs again").allMatch(service -> byHand.contains(service)
                     || Workloads.ownerOf(service, before).isEmpty() || Workloads.ownerOf(service, after).isPresent());
         } else if (result.equals("predicted") || !report.path("changed").asBoolean()) {
             assertThat(after).as("the nodes after a command that has changed nothing").isEqualTo(before);

@@ -13,16 +13,27 @@ import org.quorate.systemtest.kit.UserLocks;
 
 /**
  * The ways in which three nodes differ, also after a reboot. node3 has a disk of its own under the name of the shared
- * one, and node2 lacks a script. On every node, the user nobody imitates a VM and the cluster's daemons, and holds
- * {@linkplain UserLocks every lock that it can take}.
+ * one, and node2 lacks a script. A boot may swap the names of a node's two disks. On every node, the user nobody
+ * imitates a VM and the cluster's daemons, and holds {@linkplain UserLocks every lock that it can take}.
+ *
+ * @param spool a second disk that all nodes share
  */
-record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice own) implements AutoCloseable {
+record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice spool, LoopDevice own) implements AutoCloseable {
     /** It stands for /dev/sdb, because the nodes share the /dev of this machine. */
     static final String DEVICE = "/etc/sdb";
+    static final String SPOOL_DEVICE = "/etc/sdc";
+    private static final String NAME_DISKS = """
+            #!/bin/sh -e
+            set -- %s %s
+            [ ! -e /etc/swapped ] || set -- $2 $1
+            ln -sfn $1 /etc/sdb
+            ln -sfn $2 /etc/sdc
+            """;
     private static final String BACKUP = "/etc/backup";
     private static final String AT_BOOT = """
             #!/bin/sh -e
-            [ ! -d /etc/backup ] || mount /etc/sdb /etc/backup
+            /etc/name-disks
+            [ ! -d /etc/backup ] || mount OWN /etc/backup
             virsh serve
             setpriv --reuid=65534 --regid=65534 --clear-groups sh -ec '
                 for name in qemu-system-x86_64 rgmanager cmand; do
@@ -36,13 +47,13 @@ record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice own) impleme
     /** Makes the disks in a folder, and changes running nodes that have the {@link Workloads} installed. */
     static Differences install(List<Blade> nodes, Path folder) throws Exception {
         var differences = new Differences(nodes, LoopDevice.create(folder.resolve("shared")),
-                LoopDevice.create(folder.resolve("own")));
+                LoopDevice.create(folder.resolve("spool")), LoopDevice.create(folder.resolve("own")));
         differences.install();
         return differences;
     }
 
     private void install() throws IOException {
-        Upkeep.sh(nodes.getFirst(), "mkfs.ext4 -q " + shared.path() + "; mkfs.ext4 -q " + own.path());
+        List.of(shared, spool, own).forEach(disk -> Upkeep.sh(nodes.getFirst(), "mkfs.ext4 -q " + disk.path()));
         Upkeep.sh(nodes.getLast(), "mkdir " + BACKUP);
         String virsh = Files.readString(Build.HOME.resolve("system-tests/src/test/site/trio/disk/usr/sbin/virsh"));
         for (var node : nodes) {
@@ -51,12 +62,14 @@ record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice own) impleme
                     %sEND
                     cat > /etc/rc.local <<'END'
                     %sEND
-                    chmod +x /usr/sbin/virsh /etc/rc.local
+                    cat > /etc/name-disks <<'END'
+                    %sEND
+                    chmod +x /usr/sbin/virsh /etc/rc.local /etc/name-disks
                     mkdir -p /etc/libvirt/qemu
                     echo '<domain type="kvm"><name>guest</name></domain>' > /etc/libvirt/qemu/guest.xml
-                    ln -s %s %s
-                    sed -i '\\,^/etc/init.d/cman start,i /etc/rc.local' /etc/init.d/cluster.sh
-                    /etc/rc.local""".formatted(virsh, AT_BOOT, (hasOwnDisk(node) ? own : shared).path(), DEVICE));
+                    sed -i '\\,^/etc/init.d/network start,a /etc/rc.local' /etc/init.d/cluster.sh
+                    /etc/rc.local""".formatted(virsh, AT_BOOT.replace("OWN", own.path().toString()),
+                    NAME_DISKS.formatted((hasOwnDisk(node) ? own : shared).path(), spool.path())));
         }
         Upkeep.sh(nodes.get(1), "rm /etc/wiki");
     }
@@ -65,7 +78,17 @@ record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice own) impleme
         return node == nodes.getLast();
     }
 
-    /** The nodes on which {@link #DEVICE} is the shared disk. */
+    /** From its next boot on, the node finds its disks in the other order. */
+    static void swapDisksAtBoot(Blade node) {
+        Upkeep.sh(node, "touch /etc/swapped");
+    }
+
+    /** Gives all disks their first names again. */
+    void restoreNames() {
+        nodes.forEach(node -> Upkeep.sh(node, "[ ! -e /etc/swapped ] || { rm /etc/swapped; /etc/name-disks; }"));
+    }
+
+    /** The nodes that have the shared disk. */
     List<Blade> withSharedDisk() {
         return nodes.stream().filter(node -> !hasOwnDisk(node)).toList();
     }
@@ -88,7 +111,7 @@ record Differences(List<Blade> nodes, LoopDevice shared, LoopDevice own) impleme
 
     @Override
     public void close() throws IOException {
-        try (shared) {
+        try (shared; spool) {
             own.close();
         }
     }

@@ -38,9 +38,12 @@ final class NodeFiles {
         return text(node, "proc/1/net/fib_trie").contains("-- " + address + "\n");
     }
 
+    /** Where a block device of this machine is mounted. Its number counts, whatever name the mount has used. */
     static List<String> mountPoints(Blade node, Path device) {
-        return text(node, "proc/1/mounts").lines().filter(line -> line.startsWith(device + " "))
-                .map(line -> line.split(" ", 3)[1]).toList();
+        String number = read(Path.of("/sys/class/block").resolve(device.getFileName()).resolve("dev")).orElseThrow()
+                .strip();
+        return text(node, "proc/1/mountinfo").lines().map(line -> line.split(" ", 6))
+                .filter(fields -> fields.length == 6 && fields[2].equals(number)).map(fields -> fields[4]).toList();
     }
 
     static boolean exists(Blade node, String file) {

@@ -19,7 +19,7 @@ abstract class OnDifferingNodes extends OneCluster {
     void install(@TempDir Path folder) throws Exception {
         Workloads.install(cluster.nodes());
         differences = Differences.install(cluster.nodes(), folder);
-        workloads = new Workloads(cluster.nodes(), differences.shared().path());
+        workloads = new Workloads(cluster.nodes(), differences.shared().path(), differences.spool().path());
     }
 
     /** The disks outlast the nodes, because another test may get their names. */

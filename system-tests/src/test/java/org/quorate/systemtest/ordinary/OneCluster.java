@@ -33,9 +33,12 @@ abstract class OneCluster {
         }
         Needs.programs("bindfs", "arping");
         Needs.namespaces(false);
-        cluster = Cluster.build(layout, folder);
+        cluster = Cluster.build(layout, folder, this::prepare);
         cluster.boot();
     }
+
+    /** Changes the folder that becomes each node's disk. */
+    void prepare(Path disk) throws IOException {}
 
     @AfterAll
     void close() throws IOException {
