@@ -9,9 +9,11 @@
 #                                  or unplugged; for one interface of it alone only until it boots again
 #   site.sh enter NAME COMMAND...  runs a command on a blade
 #   site.sh at NAME COMMAND...     runs a command at a station
+#   site.sh tidy NUMBER...         removes the empty control groups of the blades that had these pid namespaces
 #
-# "ground" runs in a mount, network and pid namespace made for it; all others are run inside of it. What is made here
-# lives in these namespaces alone, so that the end of pid 1 is the end of every process, mount and link of the site.
+# "ground" runs in a mount, network and pid namespace made for it, and "tidy" after its end; all others are run inside
+# of it. What is made here lives in these namespaces alone, so that the end of pid 1 is the end of every process, mount
+# and link of the site.
 set -eu
 
 here=/run/quorate-site/ground
@@ -129,6 +131,7 @@ supply() {
         blade=$!
         read -r pid < $here/$name/born
         echo $pid > $here/$name/life    # by which it can be killed
+        stat -L -c %i /proc/$pid/ns/pid >> $here/namespaces || :
         cable $name $pid || say "$name: no cables"
         echo go >&6
         read -r said <&5
@@ -335,9 +338,15 @@ at() {
     exec nsenter -t $pid -n "$@"
 }
 
+# The kernel keeps a control group when its processes are gone. A blade's rgmanager names its branch by that number.
+tidy() {
+    unshare --mount --cgroup sh -c 'mount -t cgroup2 cgroup2 /sys/fs/cgroup && cd /sys/fs/cgroup &&
+        for number; do find "quorate.$number" -depth -type d -delete; done' sh "$@"
+}
+
 verb=$1
 shift
 case $verb in
-    ground | station | slot | on | off | state | links | enter | at | supply | init) $verb "$@" ;;
+    ground | station | slot | on | off | state | links | enter | at | tidy | supply | init) $verb "$@" ;;
     *) fail "$verb: not known" ;;
 esac

@@ -19,11 +19,13 @@ public final class SiteNamespaces implements AutoCloseable {
     private static final String SCRIPT = "/run/quorate-site/ground/site.sh";
     private static final Duration USUAL = Duration.ofSeconds(30);
 
+    private final Path script;
     private final Process holder;
     private final long pid;
     private final List<String> entry;
 
-    private SiteNamespaces(Process holder, long pid, boolean userNamespace) {
+    private SiteNamespaces(Path script, Process holder, long pid, boolean userNamespace) {
+        this.script = script;
         this.holder = holder;
         this.pid = pid;
         entry = entry(pid, userNamespace);
@@ -51,7 +53,7 @@ public final class SiteNamespaces implements AutoCloseable {
             holder.destroyForcibly();
             throw new IOException("cannot create the namespaces: " + complaint);
         }
-        return new SiteNamespaces(holder, Long.parseLong(answer.substring(3)), userNamespace);
+        return new SiteNamespaces(script, holder, Long.parseLong(answer.substring(3)), userNamespace);
     }
 
     /** Makes a ground for stations only. It has no image for blades, so it is ready at once. */
@@ -114,9 +116,13 @@ public final class SiteNamespaces implements AutoCloseable {
 
     @Override
     public void close() {
+        var namespaces = file("namespaces").lines().distinct().toList();
         // Its child, pid 1 of the ground, is killed with it, and all that is in the ground with that.
         holder.destroyForcibly();
         holder.onExit().join();
         ProcessHandle.of(pid).ifPresent(p -> p.onExit().join());
+        if (!namespaces.isEmpty()) {
+            Output.of(USUAL, Stream.concat(Stream.of("sh", script.toString(), "tidy"), namespaces.stream()).toList());
+        }
     }
 }
