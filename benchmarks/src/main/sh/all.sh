@@ -13,7 +13,7 @@
 #   page       measures nothing, and puts the tables into docs/benchmarks.md
 #
 # Each part keeps its results in benchmarks/target/all until it runs again, and every call writes all tables there, to
-# tables.md. Environment: ROUNDS of each fault (3), MOVES (15), RELEASE (the commit of 0.5.0).
+# tables.md. Environment: ROUNDS of each fault (3), MOVES (15), RELEASE (the commit of 0.6.0).
 set -eu
 export LC_ALL=C
 
