@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** The settings of this machine's operating system that will break a node later. Each comes with its remedy. */
 public record PlatformFaults(Paths paths) {
+    /** The file in /run/cluster in which rgmanager says why it cannot create control groups. */
+    public static final String NO_CONTROL_GROUPS = "rgmanager.ungrouped";
+
     /** cloud-init's header in /etc/hosts names the file that it copies there at each boot. */
     private static final Pattern HOSTS_TEMPLATE =
             Pattern.compile("(?s)manage_etc_hosts.*?/(etc/cloud/templates/hosts[\\w.-]*\\.tmpl)");
@@ -21,8 +24,14 @@ public record PlatformFaults(Paths paths) {
 
     /** One line for each fault, on a node that must resolve these host names. */
     public List<String> all(List<String> names) {
-        return Stream.of(rewrittenHosts(names), untrustedPrograms(), forbiddenCompiler()).flatMap(Optional::stream)
-                .toList();
+        return Stream.of(rewrittenHosts(names), untrustedPrograms(), forbiddenCompiler(), noControlGroups())
+                .flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> noControlGroups() {
+        return text("run/cluster/" + NO_CONTROL_GROUPS).lines().findFirst().map(cause ->
+                "rgmanager cannot create control groups, so a stop may miss processes of a script or server (" + cause
+                        + "); make a cgroup2 file system writable for it, and restart rgmanager");
     }
 
     /** Debian's policy has this switch, and leaves it off. Its file has the current value and then the pending one. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,14 @@ class PlatformFaultsTest {
 
         assertThat(new PlatformFaults(new Paths(root)).all(List.of())).hasSize(faults)
                 .allMatch(fault -> fault.contains("setsebool"));
+    }
+
+    @Test
+    void namesWhyRgmanagerHasNoControlGroups() throws IOException {
+        write("run/cluster/rgmanager.ungrouped", "/sys/fs/cgroup is not writable;");
+
+        assertThat(new PlatformFaults(new Paths(root)).all(List.of())).singleElement().asString()
+                .contains("cannot create control groups", "(/sys/fs/cgroup is not writable)");
     }
 
     private void write(String file, String lines) throws IOException {

@@ -36,6 +36,7 @@ import org.quorate.rgmanager.crm.CrmServer;
 import org.quorate.rgmanager.drill.WalkKeeper;
 import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
+import org.quorate.rgmanager.process.ResourceProcesses;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.ServiceProofs;
@@ -108,9 +109,11 @@ public final class Rgmanager {
             guard = Optional.of(new EssentialsGuard(node, EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT),
                     context.paths().runFolder(), last.root()));
             guard.filter(_ -> !last.equals(cluster)).ifPresent(one -> one.use(cluster.root()));
+            var members = ResourceProcesses.open(context.paths());
             var agents = new AgentRuns(context.paths().agentFolder(), context.paths().logFolder(), guard,
-                    Freezes.of(context.paths()));
-            var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), this::tell);
+                    Freezes.of(context.paths()), Optional.of(members));
+            var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), members::oldest,
+                    this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
@@ -152,6 +155,7 @@ public final class Rgmanager {
                 agents.close();
                 guard.ifPresent(EssentialsGuard::close);
                 processes.close();
+                members.close();
                 scripts.close();
                 links.ifPresent(LinkWatch::close);
                 notifier.close();

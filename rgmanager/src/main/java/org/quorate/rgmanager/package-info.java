@@ -3,7 +3,7 @@
  *
  * <p>{@link org.quorate.rgmanager.Rgmanager} builds the rooms: {@code core} decides, {@code ServicesLoop} carries out,
  * {@code CmanLink} and {@code DlmLocks} speak to the other daemons, {@code agent} runs resource agents,
- * {@code LocalRequests} lets tools in.
+ * {@code process} knows what they have started, and {@code LocalRequests} lets tools in.
  *
  * <p><b>Must not know:</b> other daemons' modules.
  *

@@ -36,6 +36,7 @@ public final class Schema {
             __restart_expire_time | time | 0 | live | time until a restart is forgotten
             __pid_file | text | - | live newer | pid file of a process whose exit brings the check forward, or none
             __no_probe_on | text | - | live newer | nodes on which no stray copy of it is looked for; * for all
+            __keep_processes | truth | - | live newer | its stop leaves a shared daemon behind, so nothing is killed
             """, Live.RESOURCE);
 
     private static final ElementRule ACTION = ElementRule.of("action", Occurs.ANY, "rgmanager",

@@ -28,6 +28,12 @@ final class AgentOutput {
         tail.writeLine(line);
     }
 
+    /** Logs why the call has failed although its agent has succeeded. That takes the place of the agent's words. */
+    void fail(String cause) {
+        log.accept(cause);
+        tail.writeLine("ocf-exit-reason:" + cause);
+    }
+
     /** Adds a line to the cause without logging it. */
     void remember(String line) {
         tail.writeLine(line);

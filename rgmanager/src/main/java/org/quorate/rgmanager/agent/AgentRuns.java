@@ -17,7 +17,10 @@ import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
+import org.quorate.rgmanager.core.walk.Tracking;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.process.AgentMark;
+import org.quorate.rgmanager.process.ResourceProcesses;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.ProcessSession;
 import org.quorate.system.Shortage;
@@ -32,6 +35,8 @@ import org.slf4j.event.Level;
  * <p>A call ends at its time limit even if its processes cannot be killed. {@link Survivors} remembers those, because a
  * {@code mount} among them may still succeed: the resource does not count as stopped until they are gone.
  *
+ * <p>A stop has ended only when the resource's processes have, which {@link StopCompletion} sees to.
+ *
  * <p>{@link Freezes} fail no check and no stop. A probe keeps its limit, because starts and commands wait for it.
  */
 public final class AgentRuns implements AutoCloseable {
@@ -41,6 +46,7 @@ public final class AgentRuns implements AutoCloseable {
     private final OutputFiles output;
     private final Optional<EssentialsGuard> guard;
     private final Freezes freezes;
+    private final Optional<ResourceProcesses> processes;
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
@@ -58,11 +64,13 @@ public final class AgentRuns implements AutoCloseable {
      * @param logs   where what services say after they were started goes
      */
     public AgentRuns(Path folder, Path logs) {
-        this(folder, logs, Optional.empty(), Freezes.NONE);
+        this(folder, logs, Optional.empty(), Freezes.NONE, Optional.empty());
     }
 
-    /** Creates a runner with a guard, which may answer in place of an agent. */
-    public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard, Freezes freezes) {
+    /** Creates a runner with a guard, which may answer in place of an agent, and with a record of processes. */
+    public AgentRuns(Path folder, Path logs, Optional<EssentialsGuard> guard, Freezes freezes,
+            Optional<ResourceProcesses> processes) {
+        this.processes = processes;
         this.folder = folder;
         this.guard = guard;
         this.freezes = freezes;
@@ -120,7 +128,7 @@ public final class AgentRuns implements AutoCloseable {
         try {
             OptionalInt exit = guard.map(one -> one.answer(run, said::note)).orElse(OptionalInt.empty());
             if (exit.isEmpty()) {
-                exit = Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
+                exit = runToItsEnd(what, service, run, said);
             }
             if (exit.isPresent()) {
                 code = EssentialsGuard.translated(run, exit.getAsInt());
@@ -143,9 +151,33 @@ public final class AgentRuns implements AutoCloseable {
             LOG.info("{} is cancelled: killed", what);
             cause = Cause.CANCELLED;
         }
+        if (processes.isPresent() && cause != Cause.CANCELLED) {
+            processes.get().ended(run, code);
+        }
         // Nearly all calls are checks that pass or probes that find nothing, and need no explanation.
         String why = code == (run.isProbe() ? AgentExit.NOT_RUNNING : 0) ? "" : said.cause(cause != Cause.EXITED);
         return new AgentEnded(service, run.node(), code, why, cause, identity.get());
+    }
+
+    private OptionalInt runToItsEnd(String what, ServiceName service, RunAgent run, AgentOutput said)
+            throws IOException, InterruptedException {
+        if (processes.isEmpty() || !(run.tracking() instanceof Tracking.Ending ending)) {
+            return Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
+        }
+        var left = processes.get().beforeStop(run, ending);
+        OptionalInt exit = Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
+        if (left.isEmpty() || exit.isEmpty() || !ending.isSuccess(exit.getAsInt())) {
+            return exit;
+        }
+        boolean ended = Shortage.outlast(what, run.timeout(),
+                () -> new StopCompletion(ending, left.get(), freezes, said).run(this::passes));
+        return ended ? exit : OptionalInt.of(ResourceAgentProcess.FAILED);
+    }
+
+    private boolean passes(RunAgent check) throws IOException, InterruptedException {
+        var said = new AgentOutput(check, line -> LOG.debug("{}: {}", check.subject(), line));
+        var exit = runUnlessStarved(check, said);
+        return exit.equals(OptionalInt.of(0)) || exit.equals(OptionalInt.of(AgentExit.DEGRADED));
     }
 
     private OptionalInt runTimed(ServiceName service, RunAgent run, AgentOutput said)
@@ -192,7 +224,7 @@ public final class AgentRuns implements AutoCloseable {
 
     private void killUnobserved(RunAgent run) {
         var mark = AgentMark.of(run);
-        ProcessHandle.current().children().filter(child -> AgentMark.of(child).equals(Optional.of(mark)))
+        ProcessHandle.current().children().filter(child -> AgentMark.of(child.pid()).equals(Optional.of(mark)))
                 .map(ProcessSession::of).forEach(session -> {
                     session.kill();
                     survivors.add(mark, session.survivors());
@@ -222,13 +254,18 @@ public final class AgentRuns implements AutoCloseable {
     private OptionalInt runOnce(RunAgent run, TimeLimit limit, AgentOutput said)
             throws IOException, InterruptedException {
         if (!leavesChildren(run)) {
-            var process = ResourceAgentProcess.start(folder, run, ProcessBuilder.Redirect.PIPE);
+            var process = launch(run, ProcessBuilder.Redirect.PIPE);
             process.copyOutputTo(said.sink());
             return await(run, process, limit);
         }
-        var exit = await(run, ResourceAgentProcess.start(folder, run, output.emptied(run)), limit);
+        var exit = await(run, launch(run, output.emptied(run)), limit);
         output.copy(run, said.sink());
         return exit;
+    }
+
+    private ResourceAgentProcess launch(RunAgent run, ProcessBuilder.Redirect to) throws IOException {
+        return ResourceAgentProcess.start(folder, processes.map(all -> all.enter(run)).orElse(List.of()),
+                processes.map(all -> all.prepared(run)).orElse(run), to);
     }
 
     /** What these start lives on with their standard output: a pipe would break under it with this daemon. */

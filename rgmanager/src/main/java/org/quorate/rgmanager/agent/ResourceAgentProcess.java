@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.process.AgentMark;
 import org.quorate.system.ChildProcess;
 
 /**
@@ -43,12 +44,18 @@ public final class ResourceAgentProcess {
      */
     public static ResourceAgentProcess start(Path folder, RunAgent call, ProcessBuilder.Redirect output)
             throws IOException {
+        return start(folder, List.of(), call, output);
+    }
+
+    /** The same behind the words of a program that runs its remaining arguments. */
+    static ResourceAgentProcess start(Path folder, List<String> wrapper, RunAgent call, ProcessBuilder.Redirect output)
+            throws IOException {
         Path agent = folder.resolve(call.agent()).toAbsolutePath();
         if (!Files.isExecutable(agent)) {
             throw Files.exists(agent) ? new IOException(agent + " is not executable")
                     : new NoSuchFileException(agent.toString());
         }
-        List<String> command = new ArrayList<>(ServiceGroup.enter(call));
+        List<String> command = new ArrayList<>(wrapper);
         command.add(agent.toString());
         command.add(call.operation());
         command.addAll(call.arguments());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.rgmanager.process.AgentMark;
 import org.quorate.system.ProcessOwner;
 import org.quorate.system.ProcessSession;
 import org.slf4j.Logger;
@@ -47,11 +48,11 @@ final class StrayAgents {
     void end() throws InterruptedException {
         // These were killed by an earlier rgmanager, whose memory of them is gone.
         ProcessHandle.allProcesses().filter(one -> ProcessSession.awaitsKill(one.pid()) && isOurs(one))
-                .forEach(one -> AgentMark.of(one).ifPresent(mark -> survivors.add(mark, List.of(one))));
+                .forEach(one -> AgentMark.of(one.pid()).ifPresent(mark -> survivors.add(mark, List.of(one))));
         for (ProcessHandle agent : find()) {
             LOG.warn("killing an agent of the previous rgmanager: {} (process {})", commandOf(agent.pid()),
                     agent.pid());
-            var mark = AgentMark.of(agent);
+            var mark = AgentMark.of(agent.pid());
             var session = ProcessSession.of(agent);
             session.kill();
             if (mark.isEmpty()) {

@@ -11,29 +11,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
+import org.quorate.rgmanager.core.walk.Tracking;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.process.PidFile;
 import org.quorate.system.FileNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The main processes of the resources on this node. Each is looked up after a successful start or check, in the
- * resource's pid file or in what its agent wrote to the file that {@value #VARIABLE} names.
+ * resource's pid file or in what its agent wrote to the file that {@value #VARIABLE} names. A resource that names none
+ * is watched until its last process has exited.
  *
  * <p>Only a process that was seen alive is reported. A dead pid may be left from an earlier run while the daemon is
  * still starting, and a check at that moment would restart it for ever.
  */
 public final class MainProcesses implements Closeable {
-    static final String VARIABLE = "QUORATE_MAIN_PROCESS";
+    static final String VARIABLE = PidFile.NOTE_VARIABLE;
 
     private static final Logger LOG = LoggerFactory.getLogger(MainProcesses.class);
-    private static final int LONGEST_NOTE_BYTES = 4096;
     private static final int LONGEST_FILE_NAME = 255;
     /** The pauses before each look-up. Many daemons write their pid file after their start script has returned. */
     private static final List<Duration> PAUSES = List.of(Duration.ZERO, Duration.ofMillis(100), Duration.ofMillis(400),
@@ -42,6 +44,7 @@ public final class MainProcesses implements Closeable {
     private static final int REPEAT_AFTER = 2;
 
     private final Path folder;
+    private final Function<RunAgent, Optional<Long>> oldest;
     private final Consumer<ProcessExited> events;
     /** By path in the tree. Guarded by this, as are the entries and the field below. */
     private final Map<String, Entry> entries = new HashMap<>();
@@ -59,6 +62,8 @@ public final class MainProcesses implements Closeable {
         private boolean searching;
         /** Whether an exit was reported once, and no other process has been found since. */
         private boolean reportedOnce;
+        /** The call whose resource names no process, so that the watch passes from each of them to the next. */
+        private Optional<RunAgent> unnamed = Optional.empty();
 
         Entry(ProcessExited event) {
             this.event = event;
@@ -69,10 +74,12 @@ public final class MainProcesses implements Closeable {
      * Nothing is watched yet.
      *
      * @param folder in memory; where agents name their processes
+     * @param oldest finds the oldest process of a call's resource
      * @param events told of each exit, by any thread
      */
-    public MainProcesses(Path folder, Consumer<ProcessExited> events) {
+    public MainProcesses(Path folder, Function<RunAgent, Optional<Long>> oldest, Consumer<ProcessExited> events) {
         this.folder = folder;
+        this.oldest = oldest;
         this.events = events;
         try {
             Files.createDirectories(folder);
@@ -93,9 +100,11 @@ public final class MainProcesses implements Closeable {
     public void after(ServiceName service, RunAgent call, int exitCode) {
         if (call.operation().equals("stop") || call.operation().equals("migrate")) {
             removeNote(call);
-        } else if ((exitCode == 0 || exitCode == AgentExit.PROMOTED) && !isNotification(call)
-                && call.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(call))) {
-            beginSearch(service, call);
+        } else if ((exitCode == 0 || exitCode == AgentExit.PROMOTED) && !isNotification(call)) {
+            boolean named = call.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(call));
+            if (named || call.pidFile().isEmpty() && call.tracking() instanceof Tracking.Joined) {
+                beginSearch(service, call, named);
+            }
         }
     }
 
@@ -104,11 +113,14 @@ public final class MainProcesses implements Closeable {
         return call.operation().equals("notify");
     }
 
-    private synchronized void beginSearch(ServiceName service, RunAgent call) {
+    private synchronized void beginSearch(ServiceName service, RunAgent call, boolean named) {
+        boolean isNew = !entries.containsKey(call.node());
         var entry = entries.computeIfAbsent(call.node(), node -> new Entry(new ProcessExited(service, node)));
-        if (!entry.searching) {
+        entry.unnamed = Optional.of(call).filter(_ -> !named);
+        // What a check leaves behind is no program, and its exit would only cause the next check.
+        if (!entry.searching && (named || isNew || entry.reportedOnce)) {
             entry.searching = true;
-            int lookUps = !isCheck(call) || entry.reportedOnce ? PAUSES.size() : 1;
+            int lookUps = named && !isCheck(call) || entry.reportedOnce ? PAUSES.size() : 1;
             Thread.ofVirtual().name("main-process-" + call.name()).start(() -> search(entry, call, lookUps));
         }
     }
@@ -137,9 +149,24 @@ public final class MainProcesses implements Closeable {
 
     /** Looks the process up once; whether it is watched now. */
     private boolean find(Entry entry, RunAgent call) throws IOException, InterruptedException {
-        String named = call.pidFile().isPresent() ? call.pidFile().get() : readNote(call);
-        OptionalLong pid = isPath(named) ? PidFiles.read(named) : PidFiles.pidIn(named);
-        return pid.isPresent() && open() && watch(entry, pid.getAsLong());
+        String named = call.pidFile().isPresent() ? call.pidFile().get() : PidFile.readNote(noteOf(call));
+        if (named.isEmpty()) {
+            return watchOldest(entry, call);
+        }
+        var pid = isPath(named) ? PidFile.read(named).map(PidFile::pid) : PidFile.pidIn(named);
+        return pid.isPresent() && open() && watch(entry, pid.get());
+    }
+
+    /** A process may exit before it is watched, as the first one of a daemon does. */
+    private boolean watchOldest(Entry entry, RunAgent call) {
+        var tried = Optional.<Long>empty();
+        for (var pid = oldest.apply(call); pid.isPresent() && !pid.equals(tried); pid = oldest.apply(call)) {
+            if (open() && watch(entry, pid.get())) {
+                return true;
+            }
+            tried = pid;
+        }
+        return false;
     }
 
     /** The old watch stays unless there is a new one: a daemon removes its pid file just before it exits. */
@@ -168,6 +195,23 @@ public final class MainProcesses implements Closeable {
                 return;
             }
             entry.watch = Optional.empty();
+            if (entry.unnamed.isPresent()) {
+                var call = entry.unnamed.get();
+                Thread.ofVirtual().name("next-process-" + call.name()).start(() -> reportUnlessMore(entry, call));
+                return;
+            }
+        }
+        report(entry);
+    }
+
+    private void reportUnlessMore(Entry entry, RunAgent call) {
+        if (!watchOldest(entry, call) && isCurrent(entry)) {
+            report(entry);
+        }
+    }
+
+    private void report(Entry entry) {
+        synchronized (this) {
             entry.reportedOnce = true;
         }
         events.accept(entry.event);
@@ -213,15 +257,6 @@ public final class MainProcesses implements Closeable {
 
     private boolean hasNote(RunAgent call) {
         return Files.isRegularFile(noteOf(call));
-    }
-
-    private String readNote(RunAgent call) throws IOException {
-        if (!hasNote(call)) {
-            return "";
-        }
-        try (var note = Files.newInputStream(noteOf(call))) {
-            return new String(note.readNBytes(LONGEST_NOTE_BYTES), StandardCharsets.UTF_8).strip();
-        }
     }
 
     private void removeNote(RunAgent call) {

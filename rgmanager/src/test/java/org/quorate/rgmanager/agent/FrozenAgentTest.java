@@ -48,7 +48,7 @@ class FrozenAgentTest {
         runs = new AgentRuns(folder, folder.resolve("log"), Optional.empty(), new Freezes(() -> {
             looks.incrementAndGet();
             return dlmd.get();
-        }));
+        }), Optional.empty());
         runs.reportTimes((_, _, took) -> margins.add(took));
         report(Role.MEMBER, Wait.FENCING);
     }

@@ -20,9 +20,10 @@ class SharedProgramTest {
             serve='echo $$ > web.pid; : > up; sleep 99; :'
             run() { setsid env "$@" -c "$serve" >&- 2>&- & cat up; }
             hand() { run ./$p; }
-            cluster() { run QUORATE_AGENT_CALL="start script:$1" ./$p; }
+            cluster() { hand; mkdir -p groups/script:$1; cp web.pid groups/script:$1/cgroup.procs; }
+            imitator() { run QUORATE_AGENT_CALL='start script:other' ./$p; }
             note() { echo $2 > $notes/service%3As%2Fscript%3A$1; }
-            child() { run QUORATE_AGENT_CALL='start script:other' sh -c "env -i $1 ./$p \\"\\$@\\"; :" sh; }
+            child() { run sh -c "echo \\$\\$ > parent; $1 ./$p \\"\\$@\\"; :" sh; note other $(cat parent); }
             """;
 
     @TempDir
@@ -39,6 +40,7 @@ class SharedProgramTest {
           pidof $p               | child                                  | 7
           pidof $p               | child setsid                           | 0
           pidof $p               | hand                                   | 0
+          pidof $p               | imitator                               | 0
           pidof $p               | cluster test                           | 0
           pidof $p               | hand; note test $(cat web.pid)         | 0
           pidof $p               | hand; cluster other                    | 0
@@ -55,7 +57,7 @@ class SharedProgramTest {
             var script = Map.of("file", folder + "/usr/sbin/init");
             for (var purpose : new String[] {"QUORATE_IDENTIFY", "QUORATE_MAIN_PROCESS"}) {
                 var probe = node.agent("script", "status", script, "QUORATE_AGENT_CALL", "status script:test",
-                        "QUORATE_PROBE", "1", purpose, folder + "/note");
+                        "QUORATE_PROBE", "1", "QUORATE_GROUPS", folder + "/groups", purpose, folder + "/note");
                 assertThat(probe.status()).as(probe.output()).isEqualTo(answer);
             }
             for (var purpose : new String[] {"QUORATE_PROBE", "QUORATE_MAIN_PROCESS"}) {

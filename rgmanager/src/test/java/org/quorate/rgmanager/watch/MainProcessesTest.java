@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
+import org.quorate.rgmanager.core.walk.Tracking;
 import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.process.PidFile;
 
 /** Real processes and pid files. What is watched is read from the kernel's list of our pidfds. */
 class MainProcessesTest {
@@ -41,7 +43,7 @@ class MainProcessesTest {
     void open() {
         pidFile = folder.resolve("a.pid");
         configured = Optional.of(pidFile.toString());
-        processes = new MainProcesses(folder.resolve("notes"), events::add);
+        processes = new MainProcesses(folder.resolve("notes"), _ -> Optional.empty(), events::add);
     }
 
     @AfterEach
@@ -67,7 +69,7 @@ class MainProcessesTest {
 
     private RunAgent begin(String operation) {
         return processes.before(new RunAgent(EXIT.node(), "app.sh", "app", "a", operation, List.of(), 0, Map.of(),
-                Duration.ZERO, configured));
+                Duration.ZERO, configured, new Tracking.None()));
     }
 
     private void succeed(String operation) {
@@ -205,7 +207,7 @@ class MainProcessesTest {
     void readsNoPidFromWhatIsNoRegularFile() throws Exception {
         run("mkfifo", pidFile.toString()).waitFor();
         for (var path : List.of(pidFile, folder, folder.resolve("missing"))) {
-            await().atMost(Duration.ofSeconds(4)).until(() -> PidFiles.read(path.toString()).isEmpty());
+            await().atMost(Duration.ofSeconds(4)).until(() -> PidFile.read(path.toString()).isEmpty());
         }
     }
 
@@ -221,6 +223,6 @@ class MainProcessesTest {
             '99999999999999999999' | 0
             """)
     void takesOnlyAPositiveFirstWordForAPid(String content, long pid) {
-        assertThat(PidFiles.pidIn(content).orElse(0)).isEqualTo(pid);
+        assertThat(PidFile.pidIn(content).orElse(0L)).isEqualTo(pid);
     }
 }

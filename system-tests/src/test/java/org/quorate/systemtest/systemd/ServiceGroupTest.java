@@ -39,7 +39,7 @@ class ServiceGroupTest {
                         + " /etc/cluster/cluster.conf > /run/next.conf && ccs_tool update /run/next.conf");
                 nodes.await("the service starts", () -> node.run("clusvcadm", "-e", "plain").success());
                 String facts = nodes.sh(node, FACTS);
-                assertThat(facts).contains("/system.slice/quorate-services.service", " 0 kB");
+                assertThat(facts).contains("/system.slice/quorate-services.service/script:plain", " 0 kB");
 
                 node.signal("rgmanager", "STOP");
                 nodes.await("a successor adopts it", () -> node.run("grep", "-q", "service:plain still runs here",

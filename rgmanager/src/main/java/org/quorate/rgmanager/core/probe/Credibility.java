@@ -21,6 +21,8 @@ final class Credibility {
     private final SortedMap<String, Boolean> tells = new TreeMap<>();
     /** The objects that count as always active only because no node had seen their check fail. */
     private final SortedSet<String> presumed = new TreeSet<>();
+    /** The objects whose check has succeeded on any node that did not run their service; only grows. */
+    private final SortedSet<String> passedOnStandby = new TreeSet<>();
     /** The objects whose check needs no further try while another node runs them. */
     private final SortedSet<String> calibrated = new TreeSet<>();
     /** The objects that this node has stopped, and not probed since. */
@@ -101,6 +103,11 @@ final class Credibility {
         tells.putIfAbsent(object, true);
     }
 
+    /** A node that does not run its service has found an object active. */
+    void passedOnStandby(String object) {
+        passedOnStandby.add(object);
+    }
+
     /** In the round of this reading, the other nodes have found these objects inactive or given these answers. */
     void compare(Reading reading, Set<String> inactive, Set<String> suspect) {
         if (inactive.contains(reading.object())) {
@@ -157,6 +164,12 @@ final class Credibility {
     /** Whether a check passed when the resource could not be active here, and has not failed since. */
     boolean isAlwaysActive(TreeNode use) {
         return isInQuestion(use) && !tells.getOrDefault(Reading.objectOf(use), true);
+    }
+
+    /** Whether a check is always active here, or has passed on a standby and has failed nowhere. */
+    boolean lies(TreeNode use) {
+        String object = Reading.objectOf(use);
+        return isInQuestion(use) && !tells.getOrDefault(object, !passedOnStandby.contains(object));
     }
 
     /** Whether a reading says that the resource is active as configured, and its check is known to fail otherwise. */

@@ -159,6 +159,8 @@ final class ProbeRounds {
             round.heard.put(from, report.last());
             round.all.add(report);
             report.inactive().forEach(prober.credibility()::wasInactiveElsewhere);
+            report.suspect().stream().flatMap(answer -> Reading.activeIn(answer).stream())
+                    .forEach(prober.credibility()::passedOnStandby);
             if (from != context.self() && round.stage != Stage.DONE) {
                 round.others.add(report);
             }

@@ -108,8 +108,7 @@ final class Prober {
     List<TreeNode> resources(ProbeScope scope) {
         return scope.candidates().filter(use -> switch (scope.purpose()) {
             case ORDER, RESUME, RESUME_PREVIEW, UPDATE, SURVEY, IDENTITY -> true;
-            // A program that outlived its stop by a moment has made its script look like one that always succeeds.
-            case ROUTINE -> use.resource().rule().probes() || credibility.isAlwaysActive(use);
+            case ROUTINE -> use.resource().rule().probes();
             case CALIBRATION, LATE_CALIBRATION -> credibility.needsCalibration(use);
         }).filter(use -> isToProbe(scope, use)).toList();
     }

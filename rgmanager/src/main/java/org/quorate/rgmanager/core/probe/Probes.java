@@ -58,6 +58,7 @@ public final class Probes {
         this.context = context;
         this.workers = workers;
         var credibility = new Credibility();
+        context.findings().judgeChecksBy(credibility::lies);
         sightings = new SightingWrites(context, workers, writes, credibility);
         disks = new DiskWrites(context, writes);
         prober = new Prober(context, workers, sightings, credibility, new Identities(context, writes, disks));

@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.probe;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.part.Part;
@@ -71,6 +72,12 @@ record Reading(TreeNode use, String object, State state, int exitCode, String ou
 
     static String answer(State state, String object) {
         return state + " " + object;
+    }
+
+    /** The object of an answer that says "active". */
+    static Optional<String> activeIn(String answer) {
+        String prefix = answer(State.ACTIVE, "");
+        return Optional.of(answer).filter(text -> text.startsWith(prefix)).map(text -> text.substring(prefix.length()));
     }
 
     /** Whether it comes from an ordinary status check, which was not written to look for copies. */

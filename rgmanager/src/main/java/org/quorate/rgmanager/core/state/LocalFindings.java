@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Disk;
+import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
 
 /** The results of this node's agent calls that no other node needs. */
@@ -24,6 +25,8 @@ public final class LocalFindings {
     private final SortedMap<ServiceName, Failure> failures = new TreeMap<>();
     /** By service, the disk whose identity its running agent call is to tell before a start. */
     private final SortedMap<ServiceName, Disk> identifying = new TreeMap<>();
+    /** Tells the resources whose status check has succeeded while they were stopped; set once, by the probes. */
+    private Predicate<TreeNode> lyingChecks = _ -> false;
 
     /**
      * An operation that an agent has failed.
@@ -61,6 +64,15 @@ public final class LocalFindings {
     /** The disk that the ended call of a service was to identify, if it was such a call. */
     public Optional<Disk> takeIdentifying(ServiceName service) {
         return Optional.ofNullable(identifying.remove(service));
+    }
+
+    public void judgeChecksBy(Predicate<TreeNode> lies) {
+        lyingChecks = lies;
+    }
+
+    /** Whether the cluster has evidence that a success of a resource's status check means nothing on this node. */
+    public boolean checkLies(TreeNode use) {
+        return lyingChecks.test(use);
     }
 
     public void certain(ServiceName service) {

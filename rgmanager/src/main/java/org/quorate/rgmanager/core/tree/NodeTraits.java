@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.config.ProbeExemption;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.rgmanager.core.rule.AgentDuration;
@@ -18,10 +19,11 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
  * @param maxRestarts     repairs of an independent subtree within {@code restartExpiry}; 0 is without limit
  * @param pidFile         {@code __pid_file} as it is written
  * @param noProbeOn       the names of the nodes on which it is not probed
+ * @param keepsProcesses  whether its stop may leave processes behind; empty if cluster.conf does not say
  */
 record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeouts, int maxFailures,
         Duration failureExpiry, int maxRestarts, Duration restartExpiry, Optional<String> pidFile,
-        List<String> noProbeOn) {
+        List<String> noProbeOn, Optional<Boolean> keepsProcesses) {
 
     /** Reads them from the element of one use. */
     static NodeTraits read(ConfigPath use) {
@@ -32,7 +34,12 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
                 LeadingNumber.isPositiveOrYes(use.attribute("__enforce_timeouts").orElse("")),
                 number(use, "__max_failures"), duration(use, "__failure_expire_time"),
                 number(use, "__max_restarts"), duration(use, "__restart_expire_time"), use.attribute("__pid_file"),
-                ProbeExemption.nodesIn(use.attribute(ProbeExemption.ATTRIBUTE).orElse("")));
+                ProbeExemption.nodesIn(use.attribute(ProbeExemption.ATTRIBUTE).orElse("")),
+                use.attribute("__keep_processes").map(NodeTraits::isTrue));
+    }
+
+    private static boolean isTrue(String word) {
+        return Stream.of("1", "yes", "on", "true").anyMatch(word::equalsIgnoreCase);
     }
 
     private static int number(ConfigPath use, String attribute) {
@@ -58,12 +65,12 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
     /** A root is a service: it stands for itself, and its restarts are counted as its resource says. */
     NodeTraits ofRoot() {
         return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO, pidFile,
-                noProbeOn);
+                noProbeOn, keepsProcesses);
     }
 
     /** Non-critical or not, whatever the element says. */
     NodeTraits nonCritical(boolean is) {
         return new NodeTraits(independent, is, enforceTimeouts, maxFailures, failureExpiry, maxRestarts,
-                restartExpiry, pidFile, noProbeOn);
+                restartExpiry, pidFile, noProbeOn, keepsProcesses);
     }
 }

@@ -157,6 +157,11 @@ public final class TreeNode {
                 .or(resource.rule()::pidFile);
     }
 
+    /** Whether {@code __keep_processes} lets its stop leave processes behind; empty without that attribute. */
+    public Optional<Boolean> keepsProcesses() {
+        return traits.keepsProcesses();
+    }
+
     /** Whether cluster.conf lets it be probed on a node. The word of its service counts for it, and no other's. */
     public boolean isProbedOn(String node) {
         return !ProbeExemption.covers(traits.noProbeOn(), node)

@@ -26,9 +26,10 @@ public sealed interface WalkStep {
      * @param environment all of it: agents inherit nothing
      * @param timeout     after which the agent is killed and the operation has failed; zero is never
      * @param pidFile     of the resource, as {@link TreeNode#pidFile} gives it
+     * @param tracking    what becomes of the processes that it starts
      */
     record RunAgent(String node, String agent, String type, String name, String operation, List<String> arguments,
-            int depth, Map<String, String> environment, Duration timeout, Optional<String> pidFile)
+            int depth, Map<String, String> environment, Duration timeout, Optional<String> pidFile, Tracking tracking)
             implements WalkStep {
         /** The action of the suite's agents that looks for a resource, whoever has started it. */
         public static final String PROBE = "probe";
@@ -43,10 +44,11 @@ public sealed interface WalkStep {
             environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
         }
 
-        /** A call for a resource without a pid file. */
+        /** A call for a resource whose processes nobody knows. */
         public RunAgent(String node, String agent, String type, String name, String operation, List<String> arguments,
                 int depth, Map<String, String> environment, Duration timeout) {
-            this(node, agent, type, name, operation, arguments, depth, environment, timeout, Optional.empty());
+            this(node, agent, type, name, operation, arguments, depth, environment, timeout, Optional.empty(),
+                    new Tracking.None());
         }
 
         /**
@@ -63,7 +65,8 @@ public sealed interface WalkStep {
         /** A single check of a resource that is not expected to run. OCF agents know it by its interval of 0. */
         static Optional<RunAgent> probe(TreeNode node) {
             return node.resource().action("status", 0).map(check ->
-                    call(node, new ActionRule(check.name(), 0, check.timeout(), Duration.ZERO, check.meant())));
+                    call(node, new ActionRule(check.name(), 0, check.timeout(), Duration.ZERO, check.meant()))
+                            .tracked(new Tracking.None()));
         }
 
         /** The call that tells whether a resource is active: its agent's own probe, or else a single check. */
@@ -76,7 +79,7 @@ public sealed interface WalkStep {
 
         /** The same call, marked so that "not running" is logged as no error, and no process is watched. */
         public RunAgent asProbe() {
-            return with(PROBE_VARIABLE, "1");
+            return with(PROBE_VARIABLE, "1").tracked(new Tracking.None());
         }
 
         /** The same probe, which is to tell an identity even if that costs time. */
@@ -109,7 +112,14 @@ public sealed interface WalkStep {
             Resource resource = node.resource();
             return new RunAgent(node.path(), resource.rule().agent(), resource.type(), resource.name(),
                     resource.rule().api().word(action.name()), List.of(arguments), action.depth(),
-                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts()), node.pidFile());
+                    AgentEnvironment.of(node, action), action.limit(node.enforceTimeouts()), node.pidFile(),
+                    Tracking.of(node, action));
+        }
+
+        /** The same call with another rule for its processes. */
+        public RunAgent tracked(Tracking other) {
+            return new RunAgent(node, agent, type, name, operation, arguments, depth, environment, timeout, pidFile,
+                    other);
         }
 
         /** The same call with one more variable in its environment. */
@@ -117,11 +127,13 @@ public sealed interface WalkStep {
             return with(Collections.singletonMap(variable, value));
         }
 
-        /** The same call with more variables in its environment. */
+        /** The same call with more variables in its environment, and in that of the check after a stop. */
         public RunAgent with(Map<String, String> variables) {
             var more = new LinkedHashMap<>(environment);
             more.putAll(variables);
-            return new RunAgent(node, agent, type, name, operation, arguments, depth, more, timeout, pidFile);
+            return new RunAgent(node, agent, type, name, operation, arguments, depth, more, timeout, pidFile,
+                    tracking instanceof Tracking.Ending ending ? ending.withCheck(check -> check.with(variables))
+                            : tracking);
         }
 
         /** What rg_test prints in its place where nothing is to be run. */

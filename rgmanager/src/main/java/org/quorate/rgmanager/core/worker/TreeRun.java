@@ -191,7 +191,8 @@ final class TreeRun {
 
     private void run(RunAgent call) {
         var marked = isLastResort(call) ? call.asLastResort() : call;
-        var agent = diskOf(call).map(disk -> disk.withIdentity(marked)).orElse(marked);
+        var identified = diskOf(call).map(disk -> disk.withIdentity(marked)).orElse(marked);
+        var agent = new CallTracking(service, configuration, context).of(identified);
         running = Optional.of(agent);
         boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
         var place = repairs ? AgentPriority.RECOVERY : priority;

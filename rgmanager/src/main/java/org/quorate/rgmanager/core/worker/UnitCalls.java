@@ -56,7 +56,8 @@ record UnitCalls(ServiceName name, ReplicatedServices.Unit unit, ServiceConfigur
                 .filter(use -> !defined.equals(Optional.of(use.runningAttributes()))).findFirst()
                 .flatMap(use -> RunAgent.of(use, call.operation(), 0))
                 .map(old -> new RunAgent(call.node(), old.agent(), call.type(), call.name(), call.operation(),
-                        call.arguments(), call.depth(), old.environment(), old.timeout(), call.pidFile())).orElse(call);
+                        call.arguments(), call.depth(), old.environment(), old.timeout(), call.pidFile(),
+                        call.tracking())).orElse(call);
     }
 
     /** Without agreement nothing is known of the others, and an empty list would say that none runs. */
