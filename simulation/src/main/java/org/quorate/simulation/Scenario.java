@@ -134,6 +134,12 @@ public final class Scenario {
                 .with(site -> site.fences().answerAtOnce()).faults(Degradations.all());
     }
 
+    /** Half of the stops of scripts return before their program has ended. */
+    public static Simulation sloppy(long seed) {
+        return complete(seed, " --sloppy", seed / 4 % 2 == 0 ? conf(seed) : centrally(conf(seed)))
+                .with(site -> site.agents().sloppyStops().draw(500, Chance.of(~seed))).faults(Faults.ofServices());
+    }
+
     /** People who use {@code cman_tool}, also at the wrong moment. */
     public static Simulation commanded(long seed) {
         return complete(seed, " --commanded", conf(seed)).faults(Commands.all());

@@ -149,6 +149,11 @@ final class ScenarioOptions {
         select(given, ByHandScenario::of);
     }
 
+    @Option(names = "--sloppy", description = "The stops of scripts return before their programs have ended.")
+    void sloppy(boolean given) {
+        select(given, Scenario::sloppy);
+    }
+
     @Option(names = "--namesakes", description = "Nodes have disks of their own under shared names, and scripts lie.")
     void namesakes(boolean given) {
         select(given, NamesakesScenario::of);

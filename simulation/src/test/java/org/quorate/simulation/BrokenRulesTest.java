@@ -248,6 +248,12 @@ class BrokenRulesTest {
     }
 
     @Test
+    void believingAStopThatReturnsEarlyLeadsToTwoOwners() {
+        assertThat(firstFailure(Scenario::sloppy, site -> site.agents().sloppyStops().believeScripts()))
+                .containsAnyOf("two owners: ", " releases the lock of ");
+    }
+
+    @Test
     void agentsThatOutliveTheirManagerLeadToTwoOwners() {
         assertThat(managerKilledWhileItStarts(_ -> { })).isEmpty();
         assertThat(managerKilledWhileItStarts(site -> site.agents().spareStrays()))

@@ -38,6 +38,7 @@ class SeedsTest {
             new Seeds("hands off", 60, HandsOffScenario::of),
             new Seeds("work by hand", 160, ByHandScenario::of),
             new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
+            new Seeds("stops that return early", 40, Scenario::sloppy),
             new Seeds("planned moves", 200, MovesScenario::of),
             new Seeds("cluster file systems", 100, FileSystemsScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));

@@ -41,6 +41,7 @@ public final class ServiceAgents {
     private final RunningResources resources;
     private final Chance chance;
     private final Databases databases;
+    private final SloppyStops sloppyStops;
     private final FalseAnswers falseAnswers = new FalseAnswers();
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
@@ -75,6 +76,11 @@ public final class ServiceAgents {
         this.resources = resources;
         chance = world.chance().branch();
         databases = new Databases(world, resources);
+        sloppyStops = new SloppyStops(world, resources);
+    }
+
+    public SloppyStops sloppyStops() {
+        return sloppyStops;
     }
 
     public Databases databases() {
@@ -178,6 +184,7 @@ public final class ServiceAgents {
         boolean fails = chance.permille(failurePermille);
         var takes = untilLaunch(use.node()).plus(duration(use));
         if (use.real() && use.operation().equals("start") && !falseAnswers.hasNamesake(use.node(), use.resource())) {
+            sloppyStops.started(use.node(), use.resource());
             resources.started(use.node(), service, use.resource());
         }
         IntConsumer exits = code -> {
@@ -187,7 +194,11 @@ public final class ServiceAgents {
                             ? falseAnswers.identity(use.node(), use.resource()) : Identity.UNKNOWN);
             by.at(world.time().now(), () -> exit.accept(ended));
         };
-        Consumer<Boolean> finish = failing -> exits.accept(end(use, call, failing));
+        Consumer<Boolean> finish = failing -> {
+            if (failing || !sloppyStops.leave(by, service, call, exits)) {
+                exits.accept(end(use, call, failing));
+            }
+        };
         if (call.type().equals("db") && (!use.probe() || isRunning(use) && !blind)) {
             databases.begin(use.node(), service, call);
             agent.at(world.time().now().plus(takes), () -> databases.useAttributes(manager, service, call,
