@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
@@ -80,6 +81,10 @@ record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName serv
 
     boolean isHeldHere() {
         return context.record(service).holder() == context.self();
+    }
+
+    boolean isStartingHere() {
+        return isHeldHere() && context.record(service).is(STARTING);
     }
 
     Optional<Sighting> standing() {

@@ -263,8 +263,11 @@ final class Prober {
             // It has not looked at all resources.
             result.sighting().or(scope::standing).ifPresent(_ -> probe(scope.service(), ProbePurpose.SURVEY));
         } else if (!scope.purpose().calibrates()) {
-            context.findings().active(scope.service(), scope.includesOwn(scope.service()) ? List.of()
-                    : result.active());
+            // A start that has begun here still needs what was found before it.
+            if (!scope.isStartingHere()) {
+                context.findings().active(scope.service(), scope.includesOwn(scope.service()) ? List.of()
+                        : result.active());
+            }
             if (scope.purpose() == ProbePurpose.UPDATE && result.isCertain()) {
                 context.findings().certain(scope.service());
             }
