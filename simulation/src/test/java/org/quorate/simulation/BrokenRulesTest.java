@@ -248,9 +248,9 @@ class BrokenRulesTest {
     }
 
     @Test
-    void believingAStopThatReturnsEarlyLeadsToTwoOwners() {
+    void believingAStopThatReturnsEarlyFreesTheLockOfARunningProgram() {
         assertThat(firstFailure(Scenario::sloppy, site -> site.agents().sloppyStops().believeScripts()))
-                .containsAnyOf("two owners: ", " releases the lock of ");
+                .contains("script:").containsAnyOf("early release: ", " releases the lock of ");
     }
 
     @Test

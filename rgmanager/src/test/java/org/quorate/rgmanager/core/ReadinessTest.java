@@ -48,6 +48,7 @@ class ReadinessTest {
     private void boot(String services) {
         cluster = new ServiceWorld(central, services);
         world = cluster.world;
+        world.identities.put("probe fs:disk", "uuid=shared");
         cluster.pass(30);
         world.calls.clear();
     }

@@ -64,14 +64,16 @@ class TrackingTest extends OnProbedCluster {
         create(service("pair", APP));
         world.exitCodes.put("status script:app", 0);
         cluster.pass(30);
-        world.crashManager(world.node(owner()));
+        var node = world.node(owner());
+        world.crashManager(node);
+        world.startManager(node);
         cluster.pass(30);
         world.calls.clear();
 
         cluster.act(RELOCATE, "a", 3 - owner());
 
-        assertThat(stopsOf("script")).singleElement().isInstanceOfSatisfying(Tracking.Ending.class,
-                ending -> assertThat(ending.check()).isEmpty());
+        assertThat(stopsOf("script")).as(cluster::story).singleElement()
+                .isInstanceOfSatisfying(Tracking.Ending.class, ending -> assertThat(ending.check()).isEmpty());
     }
 
     @Test

@@ -90,7 +90,7 @@ class QuorateTest {
         service stpo web                                | did you mean "stop"?
         node drain a --dryrun                           | did you mean "--dry-run"?
         node patch apt-get -y upgrade                   | put '--' before the command to run
-        service                                         | name one of its commands: add,
+        service                                         | name one of its commands: accept-disk, add,
         help servcie                                    | did you mean "service"?
         service ban web a --for soon                    | '--for' takes a time
         service set web password hunter2                | is not KEY=VALUE

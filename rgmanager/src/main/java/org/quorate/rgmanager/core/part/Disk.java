@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.part;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.quorate.config.exclusive.ExclusiveObject;
 import org.quorate.rgmanager.core.rule.AgentApi;
@@ -45,12 +46,16 @@ public record Disk(TreeNode use, Part part) {
 
     /** The attributes with which that type names the same object. */
     public Map<String, String> attributes() {
-        String written = name();
+        var attributes = new TreeMap<String, String>();
         if (part.isOfKind(LVM)) {
-            var names = (written + "/").split("/", -1);
-            return Map.of("vg_name", names[0], "lv_name", names[1]);
+            var names = (name() + "/").split("/", -1);
+            attributes.put("vg_name", names[0]);
+            attributes.put("lv_name", names[1]);
+        } else {
+            attributes.put(DEVICE, name());
+            attributes.put("mountpoint", value(comparesItself() ? "mountpoint" : "directory"));
         }
-        return Map.of(DEVICE, written, "mountpoint", value(comparesItself() ? "mountpoint" : "directory"));
+        return attributes;
     }
 
     /** The device, or the group with its volume, as the built-in agents take it. */
