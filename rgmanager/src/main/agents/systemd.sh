@@ -177,6 +177,33 @@ find_drop_ins() {
     done
 }
 
+# mark: gives each service of the family a timer slack of its own, the time by which the kernel may wake a process late.
+# Unlike the control group and the environment, that is inherited through "su -". Without logind, nothing leaves its
+# group that way. The drop-in stays until the next boot.
+mark() {
+    [ -d /run/systemd/sessions ] || return 0
+    changed=''
+    for_family mark_unit && { [ -z "$changed" ] || systemctl daemon-reload; } ||
+        ocf_log warning "a stop of $unit may miss the processes that it starts by su"
+}
+
+mark_unit() {
+    case $id in *.service) ;; *) return 0 ;; esac
+    set -- "/run/systemd/system/$id.d"
+    [ ! -e "$1/$MARK" ] && is_down || return 0
+    # Only root can open a session, and a unit may have chosen its own slack.
+    [ "$(systemctl show -p User,TimerSlackNSec -- "$id" | grep -cxE 'User=(root|0)?|TimerSlackNSec=50000')" = 2 ] ||
+        return 0
+    # rgmanager gives its other resources values below 100000. Programs that set their own choose round numbers.
+    slack=$((100001 + $(echo "$id" | cksum | cut -d ' ' -f 1) % 50000 * 2))
+    while (set +f && grep -qsx "TimerSlackNSec=$slack" /run/systemd/system/*.d/"$MARK"); do
+        slack=$((slack + 2))
+    done
+    mkdir -p "$1" && printf '[Service]\nTimerSlackNSec=%s\n' "$slack" > "$1/$MARK" || return
+    # systemd keeps only the units that others refer to, and reads the rest anew without a reload.
+    [ "$(systemctl show -p TimerSlackNSec -- "$id")" = "TimerSlackNSec=$slack" ] || changed=yes
+}
+
 # wanted_at_boot UNIT: whether something that starts at boot pulls it in, directly or through others. A socket, timer
 # or path that triggers it counts too. Sets parent to the unit that wants or triggers it directly.
 wanted_at_boot() {
@@ -324,6 +351,7 @@ start() {
     # For the stop that follows a failed start.
     [ "$id" = "$unit" ] || write_record "$id"
     for_family reset_failure
+    mark
     # The default mode would cancel a pending shutdown.
     if ! tell systemctl start --job-mode=fail -- "$unit"; then
         ocf_log err "cannot start $unit: $complaint"

@@ -91,6 +91,39 @@ class UnitFamilyTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"''", "ExecStop=/bin/systemctl stop --no-block m"})
+    void aWrapperIncludesWhatItStartsBySystemctl(String stop) throws IOException {
+        boot("");
+        systemd.unit("m.service", SLEEPS + "|ExecStop=/bin/sleep 2");
+        systemd.unit("app.service", WRAPS + "|ExecStart=/bin/systemctl start --no-block m|" + stop);
+        succeeds("start", "app");
+        awaitProcesses("sleep", 1);
+
+        succeeds("stop", "app");
+
+        assertThat(processes("sleep")).isZero();
+    }
+
+    /** The unit moves its program as pam_systemd does in {@code su -}. */
+    @ParameterizedTest
+    @CsvSource({"''", "Before=app.service"})
+    void endsWhatAUnitHasStartedInALoginSession(String reference) throws IOException {
+        boot("mkdir /run/systemd/sessions");
+        String enter = "echo 0 > /sys/fs/cgroup/logins/session-c1.scope/cgroup.procs; ";
+        systemd.unit("other.service", "[Unit]|" + reference + "|" + WRAPS);
+        systemd.unit("app.service", WRAPS + "|ExecStart=/bin/sh -c '" + enter + "env -i /bin/sleep 1000 &'");
+        systemd.run("systemctl start other; mkdir -p /sys/fs/cgroup/logins/session-c1.scope; " + enter
+                + "setsid tail -f /dev/null > /dev/null 2>&1 &");
+        succeeds("start", "app");
+        awaitProcesses("sleep", 1);
+
+        succeeds("stop", "app");
+
+        assertThat(processes("sleep")).isZero();
+        assertThat(processes("tail")).as("another process of the session").isOne();
+    }
+
     @Test
     void stopsTheSocketThatWouldStartAServiceAgain() throws IOException {
         boot("");
