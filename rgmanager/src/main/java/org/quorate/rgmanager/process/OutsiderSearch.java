@@ -115,13 +115,15 @@ final class OutsiderSearch {
         return ProcFile.namespace(pid, "net").equals(ProcFile.namespace(ProcFile.SELF, "net"));
     }
 
-    /** Its descendants count within its session, which leaves out the logins of a clustered sshd. */
+    /** Its descendants count within its session or control group, which leaves out the logins that logind has. */
     private List<ProcessStatus> withWorkers(ProcessStatus main) {
         var all = new ArrayList<>(List.of(main));
         if (!isInOwnGroup(main)) {
+            String groups = ProcFile.read(main.pid(), "cgroup");
             ProcessHandle.of(main.pid()).stream().flatMap(ProcessHandle::descendants)
                     .flatMap(one -> ProcessStatus.of(one.pid()).stream())
-                    .filter(one -> one.session() == main.session()).forEach(all::add);
+                    .filter(one -> one.session() == main.session() || ProcFile.read(one.pid(), "cgroup").equals(groups))
+                    .forEach(all::add);
         }
         return all;
     }

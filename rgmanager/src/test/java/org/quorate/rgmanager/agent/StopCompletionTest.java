@@ -193,6 +193,15 @@ class StopCompletionTest {
     }
 
     @Test
+    void anAdoptedProgramsWorkerIsEndedThoughItHasItsOwnSession() throws Exception {
+        script("run : 'setsid sleep 600 & echo $! >> pids; wait'; note", "sloppy", "test -e app.pid");
+        byHand(folder + "/app", "start");
+        await().until(() -> living().size() == 2 && living().getLast().info().command().orElse("").endsWith("sleep"));
+
+        stopsEverything();
+    }
+
+    @Test
     void aProcessThatIsYoungerThanAStalePidFileIsLeftAlone() throws Exception {
         script("plain; note; touch -d yesterday app.pid", "rm app.pid", "exit 3");
         byHand(folder + "/app", "start");
