@@ -42,7 +42,7 @@ public final class StopWait {
     private Optional<Duration> patience = Optional.empty();
     /** Since when only processes are left that have outlived the program; set once. */
     private Optional<Moment> programEnded = Optional.empty();
-    /** Whether the program was seen to end, so that a status check which still succeeds is wrong. */
+    /** Whether the program, or what is taken for it, was seen to end. A status check then cannot fail the stop. */
     private boolean sawProgramEnd;
     /** When the first SIGTERM was sent; set once. */
     private Optional<Moment> firstSignal = Optional.empty();
@@ -74,7 +74,9 @@ public final class StopWait {
         patience = patience.or(() -> Optional.of(patienceWith(left)));
         notePrograms(left, now);
         if (left.isEmpty()) {
-            return terms.hasCheck() && !sawProgramEnd ? new StopStep.Check() : new StopStep.Ended();
+            // Without a pid file, what has ended may have been the helper of a program that runs elsewhere.
+            boolean isCertain = sawProgramEnd && terms.before().stream().anyMatch(ResourceProcess::isMain);
+            return terms.hasCheck() && !isCertain ? new StopStep.Check() : new StopStep.Ended();
         }
         if (hasPassed(began, terms.limit().plus(AFTER_KILL), now) && killed.containsAll(pids(left.stream()))
                 || hasPassed(began, terms.limit().plus(AFTER_KILL.multipliedBy(2)), now)) {
@@ -99,11 +101,10 @@ public final class StopWait {
 
     /** Takes the answer to {@link StopStep.Check}. */
     public StopStep checked(boolean active, Moment now) {
-        if (!active) {
-            return new StopStep.Ended();
+        if (active && !hasPassed(began, terms.limit(), now)) {
+            return pause(LONGEST_PAUSE, LONGEST_PAUSE_OF_CHECKS, now);
         }
-        return hasPassed(began, terms.limit(), now) ? new StopStep.StillActive()
-                : pause(LONGEST_PAUSE, LONGEST_PAUSE_OF_CHECKS, now);
+        return active && !sawProgramEnd ? new StopStep.StillActive() : new StopStep.Ended();
     }
 
     /** The look before the stop counts too, because some programs drop their handler when it has run. */

@@ -34,17 +34,21 @@ class StopWaitTest {
     @CsvSource(delimiter = '|', textBlock = """
         # processes                              | status fails after | steps
         # A program that has ended is evidence against its status.
-          1 HANDLES_TERM 0                       | never | 0 Ended
+          1 HANDLES_TERM 0 main                  | never | 0 Ended
+        # Without a pid file, what has ended may have been the helper of a program that runs elsewhere.
+          1 HANDLES_TERM 0                       | 7     | 0 Check, 7 Ended
+        # Or the program after all, so the status cannot fail the stop.
+          1 HANDLES_TERM 0                       | never | 0 Check, 90 Ended
         # A shutdown is not disturbed.
-          1 HANDLES_TERM 15, 2 NONE 15 child     | 0     | 15 Ended
+          1 HANDLES_TERM 15, 2 NONE 15 child     | 0     | 15 Check, 15 Ended
         # A helper may serve the program until that has ended.
-          1 HANDLES_TERM 15, 2 NONE TERM         | 0     | 15 TERM [2], 15 Ended
+          1 HANDLES_TERM 15, 2 NONE TERM         | 0     | 15 TERM [2], 15 Check, 15 Ended
         # A forgotten helper costs a moment.
-          1 HANDLES_TERM 0, 2 NONE TERM          | 0     | 0 TERM [2], 0 Ended
+          1 HANDLES_TERM 0, 2 NONE TERM          | 0     | 0 TERM [2], 0 Check, 0 Ended
         # Also if it ignores the signal.
-          1 HANDLES_TERM 0, 2 IGNORES_TERM KILL  | 0     | 0 TERM [2], 5 KILL [2], 5 Ended
+          1 HANDLES_TERM 0, 2 IGNORES_TERM KILL  | 0     | 0 TERM [2], 5 KILL [2], 5 Check, 5 Ended
         # A worker may finish its work.
-          1 NONE 0, 2 HANDLES_TERM 40            | 0     | 0 TERM [2], 40 Ended
+          1 NONE 0, 2 HANDLES_TERM 40            | 0     | 0 TERM [2], 40 Check, 40 Ended
         # A pid file tells the program from its helper.
           1 NONE 0, 2 HANDLES_OTHERS 40 main     | 0     | 40 Ended
         # Without a handler nothing is shutting down.
