@@ -409,6 +409,9 @@ stop() {
     fi
     for_family reset_failure
     remove_record
+    # The stop after a boot spares a failover that time, and covers a start by hand.
+    mark
+    return "$OCF_SUCCESS"
 }
 
 # set_deadline: sets deadline to the uptime at which the family is killed, early enough for the stop to end in time. It

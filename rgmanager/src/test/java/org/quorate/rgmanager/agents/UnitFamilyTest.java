@@ -92,11 +92,16 @@ class UnitFamilyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"''", "ExecStop=/bin/systemctl stop --no-block m"})
-    void aWrapperIncludesWhatItStartsBySystemctl(String stop) throws IOException {
-        boot("");
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        /bin/systemctl start --no-block m
+        /bin/systemctl start --no-block m|ExecStop=/bin/systemctl stop --no-block m
+        /bin/sh -c 'systemctl -q restart m.service 2>/dev/null'
+        /bin/sh /run/start-all
+        """)
+    void aWrapperIncludesWhatItStartsBySystemctl(String start) throws IOException {
+        boot("echo 'systemctl start \"m\"' > /run/start-all");
         systemd.unit("m.service", SLEEPS + "|ExecStop=/bin/sleep 2");
-        systemd.unit("app.service", WRAPS + "|ExecStart=/bin/systemctl start --no-block m|" + stop);
+        systemd.unit("app.service", WRAPS + "|ExecStart=" + start);
         succeeds("start", "app");
         awaitProcesses("sleep", 1);
 
