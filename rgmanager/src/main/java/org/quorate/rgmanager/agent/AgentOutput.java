@@ -28,6 +28,11 @@ final class AgentOutput {
         tail.writeLine(line);
     }
 
+    /** Logs a line that is no cause of a failure. */
+    void progress(String line) {
+        log.accept(line);
+    }
+
     /** Logs why the call has failed although its agent has succeeded. That takes the place of the agent's words. */
     void fail(String cause) {
         log.accept(cause);

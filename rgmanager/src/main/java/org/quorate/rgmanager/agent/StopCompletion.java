@@ -81,7 +81,7 @@ final class StopCompletion {
     private void pause(Duration length, List<ResourceProcess> left) throws InterruptedException {
         if (!announced && waited().compareTo(QUIET) >= 0) {
             announced = true;
-            said.note("the stop has returned; waiting up to " + ending.limit().toSeconds() + " s for "
+            said.progress("the stop has returned; waiting up to " + ending.limit().toSeconds() + " s for "
                     + (left.isEmpty() ? "its status to fail"
                             : processes.text(left.stream().map(ResourceProcess::pid).toList())));
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the processes that have a {@link ProcessMark} and have left their control group. Thread-safe. */
+/** Finds the processes that have a {@link ProcessMark}, in whatever control group they are. Thread-safe. */
 final class MarkedProcesses {
     /** Many stops at once would each read the slack of all processes. No process number is reused so soon. */
     private static final Duration KEPT = Duration.ofSeconds(1);
@@ -30,7 +30,6 @@ final class MarkedProcesses {
         String slack = Integer.toString(mark.slackNanos());
         return allPids().filter(pid -> slacks.computeIfAbsent(pid, _ -> ProcFile.read(pid, "timerslack_ns"))
                         .equals(slack))
-                .filter(pid -> ProcessMark.auditSessionOf(pid).equals(mark.auditSession())
-                        && !ControlGroups.isOfAResource(pid)).toList();
+                .filter(pid -> ProcessMark.auditSessionOf(pid).equals(mark.auditSession())).toList();
     }
 }

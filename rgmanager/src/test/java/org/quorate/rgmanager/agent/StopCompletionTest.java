@@ -161,13 +161,17 @@ class StopCompletionTest {
         assertThat(living()).isEmpty();
     }
 
-    /** As with {@code su -}: another control group, no environment, and a pid file that nobody can guess. */
+    /**
+     * As with {@code su -}: another control group, no environment, and a pid file that nobody can guess. That group
+     * may also be one of an earlier manager's branch.
+     */
     @Test
     void aProgramThatLeavesItsGroupIsFoundByTheNextManagerToo() throws Exception {
-        String other = "left-" + folder.getFileName();
-        String each = "for m in $(findmnt -rn -t cgroup2 -o TARGET); do %s $m/" + other + "; done";
+        String branch = "quorate." + folder.getFileName().toString().replace('-', '_');
+        String other = branch + "/script:app";
+        String each = "for m in $(findmnt -rn -t cgroup2 -o TARGET); do %s; done";
         Files.writeString(folder.resolve("other"), other);
-        byHand("sh", "-c", each.formatted("mkdir -p"));
+        byHand("sh", "-c", each.formatted("mkdir -p $m/" + other));
         try {
             script("launcher='env -i'; slow; leave; echo $pid > hidden", "kill $(cat hidden)", "exit 3");
             succeed("start");
@@ -177,7 +181,7 @@ class StopCompletionTest {
 
             stopsEverything();
         } finally {
-            byHand("sh", "-c", each.formatted("rmdir") + " || :");
+            byHand("sh", "-c", each.formatted("rmdir $m/" + other + " $m/" + branch) + " || :");
         }
     }
 
