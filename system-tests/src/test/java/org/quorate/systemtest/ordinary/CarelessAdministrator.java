@@ -129,8 +129,9 @@ final class CarelessAdministrator {
             }
             if (step % 20 == 5) {
                 tidy();
-                repairDuringRetries();
                 meetAccidents();
+                tidy();
+                repairDuringRetries();
             } else if (step % 20 == 10) {
                 cutPowerIfOk();
             }
@@ -245,6 +246,7 @@ final class CarelessAdministrator {
         String service = oneOf(List.of("web", "files"));
         String broken = "/srv/shared/" + service + ".broken";
         var node = nodeFor(service);
+        named.add(service);
         commands++;
         sh("clusvcadm -d " + service + "; touch " + broken);
         String starts = someStarts(service);
