@@ -61,6 +61,9 @@ public final class Fixture {
             <resource-agent name="Web"><version>1.1</version><parameters>
               <parameter name="port"/><parameter name="workers" reloadable="1"/></parameters>
               <actions><action name="reload-agent" timeout="20"/></actions></resource-agent>""";
+    private static final String FILESYSTEM = """
+            <resource-agent name="Filesystem"><version>1.1</version><parameters><parameter name="device"/>
+              <parameter name="directory"/><parameter name="fstype"/></parameters></resource-agent>""";
     private static final ResourceRules RULES = readRules();
 
     private Fixture() {}
@@ -82,6 +85,8 @@ public final class Fixture {
         reader.add("postgres.sh", Xml.parse(DB.replace("\"db\"", "\"postgres\"").replace("</parameters>",
                 "<parameter name='never_primary'/><parameter name='never_synchronous'/></parameters>")));
         reader.addOcf(new OcfName("test", "Web"), "/test/Web", Optional.of(Xml.parse(WEB)), List.of());
+        reader.addOcf(new OcfName("heartbeat", "Filesystem"), "/heartbeat/Filesystem",
+                Optional.of(Xml.parse(FILESYSTEM)), List.of());
         return reader.rules();
     }
 

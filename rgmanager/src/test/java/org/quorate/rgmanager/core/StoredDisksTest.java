@@ -126,6 +126,21 @@ class StoredDisksTest extends OnProbedCluster {
     }
 
     @Test
+    void anOcfAgentIsNotAdvisedToAcceptTheDiskOfAnotherService() {
+        create(service("pair", DISK) + """
+                <service name='b' domain='third'><ocf name='second' provider='heartbeat' type='Filesystem'
+                    device='/dev/sdc' directory='/b' fstype='ext4'/></service>""");
+        world.identities.put("probe fs:second", "uuid=second");
+        cluster.pass(30);
+        cluster.act(DISABLE, "b", 0);
+
+        world.identities.put("probe fs:second", "uuid=shared");
+        cluster.act(ENABLE, "b", 0);
+
+        assertThat(String.join("\n", world.story)).contains("is the disk of service:a").doesNotContain("accept-disk");
+    }
+
+    @Test
     void twoServicesTakeTurnsWithOneDiskUnderTwoNames() {
         boot(service("pair", DISK));
         cluster.act(DISABLE, "a", 0);

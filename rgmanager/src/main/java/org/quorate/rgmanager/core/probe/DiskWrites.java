@@ -62,9 +62,8 @@ public final class DiskWrites {
         }
         var known = stored.identity(disk.get().part());
         var objection = known.isEmpty() ? claimOn(disk.get(), probe.identity())
-                : known.filter(one -> probe.identity().compare(one) == Identity.Match.OTHER).map(_ -> disk.get().name()
-                        + " is another disk here than the stored one; if it was replaced, run "
-                        + new DiskCalls(probe.service(), disk.get(), stored).acceptCommand());
+                : known.filter(one -> probe.identity().compare(one) == Identity.Match.OTHER)
+                        .map(_ -> describeOther(disk.get(), probe));
         // What is in use in another way may be the node's own. If the start succeeds, its owner tells the identity.
         if (objection.isEmpty() && (known.isPresent() || probe.exitCode() == AgentExit.MISPLACED)) {
             return false;
@@ -73,6 +72,13 @@ public final class DiskWrites {
         held.put(probe.service(), waiting);
         objection.ifPresentOrElse(why -> refuse(waiting, why), () -> storeBeforeStart(disk.get(), waiting));
         return true;
+    }
+
+    /** Another service's disk is no replacement, and accepting it would only drop the stored identity. */
+    private String describeOther(Disk disk, AgentEnded probe) {
+        return claimOn(disk, probe.identity()).orElseGet(() -> disk.name()
+                + " is another disk here than the stored one; if it was replaced, run "
+                + new DiskCalls(probe.service(), disk, stored).acceptCommand());
     }
 
     /**
