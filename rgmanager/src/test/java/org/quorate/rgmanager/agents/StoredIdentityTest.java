@@ -99,6 +99,72 @@ class StoredIdentityTest {
         assertThat(agent("ready").output()).startsWith("lacks disk that is stored for /dev/sdb");
     }
 
+    /** A loop device whose file cannot be named has no more identity than a virtual disk without a WWID. */
+    @Test
+    void doesNotChooseBetweenClonesWithoutAWorldwideName() throws IOException {
+        node.program("losetup", "exit 1\n");
+        stored = stored.substring(stored.indexOf("uuid="));
+        node.sh("dd if=/dev/sdb of=/dev/sdc conv=fsync");
+        swapNames();
+        DiskList.in(new Paths(folder).runFolder()).write(Map.of("fs:/dev/sdb", stored));
+
+        assertThat(agent("start").output()).contains("/dev/sdb and /dev/sdc have the same UUID");
+        assertThat(mountedOn("data")).isEmpty();
+        assertThat(agent("ready").output()).startsWith("lacks way to tell /dev/sdb from /dev/sdc");
+
+        node.sh("mkfs.ext4 -qF /dev/sdb");
+        assertThat(agent("start").status()).isZero();
+        assertThat(mountedOn("data")).isEqualTo("image");
+    }
+
+    @Test
+    void namesTheCommandForAReplacementWithAnotherName() throws IOException {
+        node.sh("rm /dev/sdb");
+        DiskList.in(new Paths(folder).runFolder()).write(Map.of("fs:/dev/sdb", stored));
+
+        assertThat(agent("start", "QUORATE_ACCEPT_COMMAND", "quorate service accept-disk web test").output())
+                .contains("if it was replaced, run quorate service set web test device=NEW");
+        assertThat(agent("ready").output()).contains("quorate service set");
+    }
+
+    @ParameterizedTest(name = "unmounted by hand: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStopDoesNotEndWhileAProgramHasTheDiskOpen(boolean unmounted) {
+        assertThat(agent("start").status()).isZero();
+        node.sh(unmounted ? "umount " + folder + "/data" : ":");
+        var pid = holdOpen("dd", "sdb");
+
+        var gentle = node.agent("fs", "stop", Map.of("device", "/dev/sdb", "mountpoint", folder + "/data"));
+        assertThat(gentle.status()).isEqualTo(1);
+        assertThat(gentle.output()).contains("still open in process " + pid + " (root, dd)");
+
+        assertThat(agent("stop").status()).isZero();
+        assertThat(agent("probe").status()).isEqualTo(7);
+    }
+
+    @ParameterizedTest(name = "during a pause: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStopLeavesAProgramToTheProbes(boolean paused) {
+        if (paused) {
+            assertThat(agent("start").status()).isZero();
+            node.sh("umount " + folder + "/data");
+        }
+        holdOpen("fsck", "sdb");
+        if (paused) {
+            assertThat(agent("probe").status()).isEqualTo(160);
+        }
+
+        assertThat(agent("stop").status()).isZero();
+
+        assertThat(agent("probe").status()).isEqualTo(160);
+    }
+
+    private String holdOpen(String program, String disk) {
+        node.sh("cp /bin/sleep " + folder.resolve(program));
+        return node.sh(folder + "/" + program + " 99 < /dev/" + disk + " > /dev/null 2>&1 &"
+                + " until grep -qx " + program + " /proc/$!/comm; do sleep 0.01; done; echo $!").strip();
+    }
+
     @Test
     void leavesTheNodesOwnDiskOnTheSameMountPoint() {
         node.sh("mv /dev/sdc /dev/sdb; mount -m /dev/sdb " + folder + "/data");
@@ -122,9 +188,7 @@ class StoredIdentityTest {
     @ParameterizedTest(name = "{0} with {1}: {2}")
     @CsvSource({"dd, sdb, 160", "dd, sdc, 7", "multipathd, sdb, 7"})
     void aDiskThatAProgramKeepsOpenIsInUse(String program, String disk, int status) {
-        node.sh("cp /bin/sleep " + folder.resolve(program));
-        var pid = node.sh(folder + "/" + program + " 99 < /dev/" + disk + " > /dev/null 2>&1 &"
-                + " until grep -qx " + program + " /proc/$!/comm; do sleep 0.01; done; echo $!").strip();
+        var pid = holdOpen(program, disk);
 
         var probe = agent("probe");
 
