@@ -155,27 +155,10 @@ stop() {
     unmount_resource give_up_device || return "$OCF_ERR_GENERIC"
 }
 
+# give_up_device: where the cluster has not mounted the disk, a program that has it open is left to the probes.
 give_up_device() {
-    unmount_all && await_release && await_openers
-}
-
-# await_openers: the next owner must not mount a disk that fsck or dd has open here. Where the cluster has not mounted
-# the disk, such a program is left to the probes.
-await_openers() {
-    [ -n "${stopping_entry:-}" ] && [ -n "$number" ] || return 0
-    attempt=0
-    while find_opener "$device"; do
-        attempt=$((attempt + 1))
-        if ! is_forced || [ "$attempt" -gt 5 ]; then
-            ocf_log err "$device is unmounted, but still open in process $opener"
-            ! ocf_is_true "${OCF_RESKEY_self_fence:-}" || restart_node "$device is in use"
-            return 1
-        fi
-        case $attempt in
-            1) signal TERM "$openers" ;;
-            [3-5]) signal KILL "$openers" ;;
-        esac
-    done
+    unmount_all && await_release || return
+    [ -z "${stopping_entry:-}" ] || [ -z "$number" ] || await_openers "$device" "$device"
 }
 
 # await_release: until the kernel has done with the device, 3 s at the most. Another name space may still have it

@@ -249,8 +249,9 @@ mark_group() {
     mark "vg=${uuid:-$(group_uuid)}"
 }
 
+# disks [OPTION]
 disks() {
-    briefly lvm vgs --noheadings -o pv_name "$group"
+    briefly lvm vgs --noheadings -o pv_name "$@" "$group"
 }
 
 group_uuid() {
@@ -267,9 +268,10 @@ is_foreign() {
     [ $? -eq 1 ]
 }
 
-# is_resource NUMBER: for find_opener. LVM is asked only if some process has a disk open.
+# is_resource NUMBER: for find_opener. LVM is asked only if some process has a disk open. With
+# LVM-activate, the owner's system ID hides the group from the standbys.
 is_resource() {
-    [ -n "${members+known}" ] || members=$(disks | xargs -r stat -L -c '0x%t:0x%T')
+    [ -n "${members+known}" ] || members=$(disks --foreign | xargs -r stat -L -c '0x%t:0x%T')
     for member in $members; do
         ! overlaps "$1" "$((${member%:*})):$((${member#*:}))" || return 0
     done
@@ -363,6 +365,8 @@ stop() {
         restart_if_told deactivated
         return "$OCF_ERR_GENERIC"
     fi
+    # Where the cluster has not activated it, a program that has a disk open is left to the probes.
+    [ ! -e "$record" ] || await_openers "a disk of $group" || return "$OCF_ERR_GENERIC"
     if is_tagged && ! change --deltag "$owner"; then
         ocf_log err "$what is not active any more, but is still tagged for this node"
         restart_if_told "given up"
@@ -427,7 +431,11 @@ identify() (
 
 # unused: ends a probe that has found no active volume.
 unused() {
-    ! find_opener || used "$PROBE_MISPLACED" "a disk of $group is open in process $opener"
+    if find_opener; then
+        # This finding holds up all starts, so the stop after a pause need not end an fsck.
+        [ -n "$devices" ] || remove_record
+        used "$PROBE_MISPLACED" "a disk of $group is open in process $opener"
+    fi
     ! wants_identity || identify
     exit "$OCF_NOT_RUNNING"
 }

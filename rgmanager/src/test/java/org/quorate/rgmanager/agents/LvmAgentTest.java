@@ -35,6 +35,7 @@ class LvmAgentTest {
                 vgs:vg_tags | lvs:lv_tags) echo "  $(cat $tags)" ;;
                 *:*_autoactivation) [ -e manual ] && echo "  0" || echo "  1" ;;
                 vgs:vg_uuid) cat uuid 2> /dev/null ;;
+                vgs:pv_name) [ -e reserved ] && [ $5 != --foreign ] || cat disks 2> /dev/null ;;
                 vgs:vg_attr) echo "  $(cat attributes) " ;;
                 lvs:lv_active,lv_attr)
                     for v in $volumes; do [ -e active.$v ] && echo "  active  -wi-a-----" || echo "  -wi-------"; done
@@ -212,6 +213,53 @@ class LvmAgentTest {
         Files.writeString(folder.resolve("lvm/busy"), "");
         assertThat(lvm("stop", "").status()).isEqualTo(1);
         assertThat(folder.resolve("lvm/tags.vg")).as("it stays ours").hasContent("node1");
+    }
+
+    @Test
+    void aStopDoesNotEndWhileAProgramHasADiskOpen() throws IOException {
+        try (var disk = node.loopDevice()) {
+            lvm("start", "");
+            var pid = holdOpen(disk);
+
+            var gentle = lvm("stop", "");
+            assertThat(gentle.status()).isEqualTo(1);
+            assertThat(gentle.output()).contains("a disk of vg is still open in process " + pid + " (root, dd)");
+            assertThat(folder.resolve("lvm/tags.vg")).hasContent("node1");
+
+            assertThat(stopOrFence().status()).isZero();
+            assertThat(lvm("probe", "").status()).isEqualTo(7);
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"a standby, false, :", "a pause, true, rm -r active.* /sys/block/*",
+        "a standby with another system ID, false, touch reserved"})
+    void aStopLeavesAProgramThatAProbeFinds(String occasion, boolean started, String state) throws IOException {
+        try (var disk = node.loopDevice()) {
+            if (started) {
+                lvm("start", "");
+            }
+            node.sh("cd " + folder + "/lvm; " + state);
+            var pid = holdOpen(disk);
+            assertThat(lvm("probe", "").status()).isEqualTo(160);
+
+            assertThat(stopOrFence().status()).isZero();
+
+            assertThat(lvm("probe", "").status()).isEqualTo(160);
+            node.sh("kill " + pid);
+        }
+    }
+
+    private Outcome stopOrFence() {
+        return node.agent("lvm", "stop", Map.of("vg_name", "vg"), "QUORATE_NODE", "node1",
+                "QUORATE_STOP_OR_FENCE", "1");
+    }
+
+    /** Makes a disk the group's, and returns the id of a program that has it open. */
+    private String holdOpen(LoopDevice disk) {
+        node.sh("echo " + disk.name() + " > " + folder + "/lvm/disks; cp /bin/sleep " + folder + "/dd");
+        return node.sh(folder + "/dd 99 < " + disk.name() + " > /dev/null 2>&1 &"
+                + " until grep -qx dd /proc/$!/comm; do sleep 0.01; done; echo $!").strip();
     }
 
     @Test
