@@ -130,6 +130,11 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
         return and(new Effect(List.of(line), List.of(), List.of()));
     }
 
+    /** This effect with a first note that says what the change does, unless the change would be refused. */
+    public Effect announcing(String line) {
+        return fails() ? this : NONE.noting(line).and(this);
+    }
+
     /** This effect with one more risk. */
     public Effect risking(String line) {
         return and(new Effect(List.of(), List.of(), List.of(line)));

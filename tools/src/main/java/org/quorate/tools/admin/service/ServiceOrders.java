@@ -277,9 +277,9 @@ public final class ServiceOrders {
     PlannedChange acceptDisk(Optional<String> resource) throws IOException {
         var change = active.planned(List.of(new Plan.Step(Plan.Action.ACCEPT_DISK, name.text(), "",
                 resource.orElse(""))));
-        return change.with(Effect.NONE.noting("The next start of " + name + " stores the "
+        return change.with(change.effect().announcing("The next start of " + name + " stores the "
                 + resource.map(one -> "disk that its node has for " + one).orElse("disks that its node has")
-                + ", and all nodes then refuse any other.").and(change.effect()));
+                + ", and all nodes then refuse any other."));
     }
 
     PlannedChange pause(Optional<String> resource) throws IOException {

@@ -23,6 +23,14 @@ import org.quorate.whatif.SwitchoverLoss;
 class EffectTest {
     private static final ServiceName WEB = ServiceName.parse("web");
 
+    @Test
+    void announcesOnlyWhatWouldBeCarriedOut() {
+        var refused = new Effect(List.of("web runs"), List.of(), List.of(), true);
+
+        assertThat(refused.announcing("The next start stores the disk.").lines()).containsExactly("web runs");
+        assertThat(Effect.NONE.noting("Note").announcing("First").notes()).containsExactly("First", "Note");
+    }
+
     @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
         # slot | uncopied | accepted  | until | needs force | because
