@@ -13,7 +13,7 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param service  an instance only for a failed start
  * @param node     node id
  * @param resource the path in the service's tree; of several resources, the first
- * @param since    when it was first seen, in seconds since 1970
+ * @param since    when it was first seen, in seconds since 1970; 0 in a rehearsal
  * @param version  of the cluster.conf that defined the resource
  * @param output   the agent's words, which only root may read
  * @param found    the path of each resource that it is about, with the identity that its agent has told. Release 0.5.0
@@ -109,6 +109,10 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         return new Sighting(other, node, kind, resource, since, version, output, credence, found);
     }
 
+    public Sighting undated() {
+        return new Sighting(service, node, kind, resource, 0, version, output, credence, found);
+    }
+
     /** The resource's path below its service. */
     public String name() {
         return resource.substring(resource.indexOf('/') + 1);
@@ -128,12 +132,25 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         return Optional.of(output).filter(text -> !text.isEmpty()).map(text -> text + told);
     }
 
-    /** The verb for what a person does to end a stray copy. */
-    public String remover() {
+    /** What a person does on its node to end a stray copy. A disk that is in use may be only open. */
+    public String remedy() {
+        if (kind != Kind.MISPLACED || !List.of("fs", "clusterfs", "lvm", "ocf").contains(type())) {
+            return remover() + " it there by hand";
+        }
+        return (type().equals("ocf") ? "unmount or deactivate" : remover())
+                + " it there by hand, or end the program that has its disk open";
+    }
+
+    /** The type of the last resource in the path. A name may have a slash too, as an address does. */
+    private String type() {
+        return resource.replaceFirst("^.*/(?=[a-z][\\w-]*:)", "").split(":", 2)[0];
+    }
+
+    private String remover() {
         if (kind == Kind.WHOLE || kind == Kind.PROMOTED) {
             return kind == Kind.WHOLE ? "stop" : "demote";
         }
-        return switch (name().split(":", 2)[0]) {
+        return switch (type()) {
             case "ip" -> "remove";
             case "fs", "netfs", "clusterfs" -> "unmount";
             case "lvm" -> "deactivate";

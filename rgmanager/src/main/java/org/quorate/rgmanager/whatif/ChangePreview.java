@@ -198,8 +198,8 @@ public final class ChangePreview {
                     String node = next.nameOf(seen.node());
                     boolean blocks = SightingRules.objects(seen) && !idle.contains(seen.service())
                             && !cluster.isHandsOff(seen.node());
-                    (blocks ? risks : remarks).add(seen.words(node) + (blocks ? "; "
-                            + (seen.kind().isStray() ? seen.remover() : "repair") + " it there first. If that is"
+                    (blocks ? risks : remarks).add(seen.words(node) + (blocks ? "; first "
+                            + (seen.kind().isStray() ? seen.remedy() : "repair it there") + ". If that is"
                             + " wrong, give it " + ProbeExemption.setting(node) + ", at the risk of two copies" : ""));
                 });
     }

@@ -86,6 +86,14 @@ class ProbedDraftTest {
     }
 
     @Test
+    void aDiskThatIsInUseMayBeOnlyOpenAndHasNoTimeOfDiscovery() {
+        var preview = preview(started(), OLD + NEW.formatted(1), "service:b", "n3 fs:disk " + AgentExit.MISPLACED);
+
+        assertThat(preview.risks()).singleElement().asString().contains("or end the program that has its disk open");
+        assertThat(preview.services().getLast().why()).contains("or end the program").doesNotContain("found at");
+    }
+
+    @Test
     void onlyWhatIsNewAndUnsharedIsProbed() {
         String shared = "<service name='c'><script ref='s'/></service><service name='d'><script ref='s'/></service>";
 

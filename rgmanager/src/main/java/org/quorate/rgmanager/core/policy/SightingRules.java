@@ -238,12 +238,13 @@ public record SightingRules(ClusterState cluster, ServiceName service) {
         if (!objects(seen)) {
             return seen.words(node) + (seen.has(Credence.NAMESAKE) ? overruling(name, node) : "");
         }
-        String found = seen.words(node) + " (found at " + Instant.ofEpochSecond(seen.since()) + ")";
+        String found = seen.words(node)
+                + (seen.since() == 0 ? "" : " (found at " + Instant.ofEpochSecond(seen.since()) + ")");
         if (awaitsResume(seen)) {
             return found + "; the end of the pause adopts it there, if no other node runs it";
         }
         String remedy = !seen.kind().isStray() ? "repair it there"
-                : cluster.isOnline(seen.node()) ? seen.remover() + " it there by hand"
+                : cluster.isOnline(seen.node()) ? seen.remedy()
                 : "start rgmanager there, or make sure that it has stopped and run " + clear;
         return found + "; " + remedy + overruling(name, node);
     }
