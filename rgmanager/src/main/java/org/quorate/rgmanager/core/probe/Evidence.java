@@ -46,7 +46,7 @@ record Evidence(ProbeScope scope, Credibility credibility, Identities identities
         if (readings.stream().anyMatch(this::isNamesake)) {
             return Credence.NAMESAKE;
         }
-        if (PartNames.identified(use).isPresent()) {
+        if (PartNames.identified(use).isPresent() || reading.is(State.MISPLACED) && scope.disk(use).isPresent()) {
             // If the other nodes have another object, a start there adds no owner to this one.
             boolean differs = identities.match(reading, scope) == Match.OTHER;
             return differs && credibility.doubts(reading) ? Credence.DOUBTED

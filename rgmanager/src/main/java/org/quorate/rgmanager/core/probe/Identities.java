@@ -40,7 +40,7 @@ final class Identities {
 
     /** Unknown for a resource that has no identity. */
     Match match(Reading reading, ProbeScope scope) {
-        var disk = scope.disk(reading.use()).filter(Disk::comparesItself);
+        var disk = scope.disk(reading.use());
         var known = disk.flatMap(one -> stored.identity(one.part()));
         if (known.isPresent()) {
             return reading.identity().compare(known.get());

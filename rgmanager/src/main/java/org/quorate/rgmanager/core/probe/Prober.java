@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -54,6 +56,8 @@ final class Prober {
         private long version;
         /** The value of {@link Credibility#starts()} when the probe last began. */
         private long starts;
+        /** The monitor's reading of an inactive OCF disk, while the running call searches for another use of it. */
+        private Optional<Reading> monitored = Optional.empty();
         /** Whether its call has been cancelled, so that it has no result. */
         private boolean abandoned;
 
@@ -108,9 +112,13 @@ final class Prober {
     List<TreeNode> resources(ProbeScope scope) {
         return scope.candidates().filter(use -> switch (scope.purpose()) {
             case ORDER, RESUME, RESUME_PREVIEW, UPDATE, SURVEY, IDENTITY -> true;
-            case ROUTINE -> use.resource().rule().probes();
+            case ROUTINE -> use.resource().rule().probes() || isOcfDisk(scope, use);
             case CALIBRATION, LATE_CALIBRATION -> credibility.needsCalibration(use);
         }).filter(use -> isToProbe(scope, use)).toList();
+    }
+
+    private static boolean isOcfDisk(ProbeScope scope, TreeNode use) {
+        return scope.disk(use).filter(disk -> !disk.comparesItself()).isPresent();
     }
 
     private boolean isToProbe(ProbeScope scope, TreeNode use) {
@@ -197,7 +205,9 @@ final class Prober {
         var looking = identities.ofOwner(use).filter(_ -> !scope.isHeldHere())
                 .map(owners -> asked.lookingFor(owners.text())).orElse(asked);
         var call = scope.disk(use).map(disk -> new DiskCalls(scope.service(), disk, context.attributes().disks()))
-                .map(disk -> scope.purpose() == ProbePurpose.IDENTITY ? disk.identify() : disk.withIdentity(looking))
+                .map(disk -> scope.purpose() == ProbePurpose.IDENTITY ? disk.identify()
+                        : searches(run) ? disk.search(scope.purpose() != ProbePurpose.ROUTINE)
+                        : disk.withIdentity(looking))
                 .orElse(looking);
         var caller = Probes.caller(scope.service());
         if (use.role() == Role.REPLICA) {
@@ -220,10 +230,33 @@ final class Prober {
         if (run.abandoned) {
             makeWay(ended.service());
         } else {
-            run.readings.add(credibility.interpret(Reading.of(run.left.remove(), ended)));
+            read(run, ended);
             next(run);
         }
         return true;
+    }
+
+    /** Whether the call for the first resource is the built-in probe in place of an OCF monitor, or after it. */
+    private static boolean searches(Run run) {
+        return run.monitored.isPresent()
+                || run.scope.purpose() == ProbePurpose.ROUTINE && isOcfDisk(run.scope, run.left.element());
+    }
+
+    private void read(Run run, AgentEnded ended) {
+        var use = run.left.element();
+        var purpose = run.scope.purpose();
+        var reading = credibility.interpret(Reading.of(use, ended));
+        if (searches(run)) {
+            reading = ended.exitCode() == AgentExit.MISPLACED ? reading.in(Reading.State.MISPLACED)
+                    : reading.isUnanswered() ? reading : run.monitored.orElse(reading);
+        } else if (isOcfDisk(run.scope, use) && purpose != ProbePurpose.IDENTITY && !purpose.calibrates()
+                && reading.is(Reading.State.INACTIVE, Reading.State.NOT_INSTALLED)) {
+            run.monitored = Optional.of(reading);
+            return;
+        }
+        run.monitored = Optional.empty();
+        run.left.remove();
+        run.readings.add(reading);
     }
 
     private void end(Run run) {

@@ -60,6 +60,7 @@ public final class Probes {
         var credibility = new Credibility();
         context.findings().judgeChecksBy(credibility::lies);
         sightings = new SightingWrites(context, workers, writes, credibility);
+        context.findings().publishDisksBy(sightings::leftInUse);
         disks = new DiskWrites(context, writes);
         prober = new Prober(context, workers, sightings, credibility, new Identities(context, writes, disks));
         rounds = new ProbeRounds(context, prober);
@@ -85,6 +86,7 @@ public final class Probes {
 
     public void rehearse() {
         looks = false;
+        sightings.rehearse();
     }
 
     public SightingWrites sightings() {

@@ -3,7 +3,9 @@ package org.quorate.rgmanager.core.probe;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -12,11 +14,14 @@ import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.change.ChangeScope;
+import org.quorate.rgmanager.core.part.Disk;
+import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.Decisions;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -33,6 +38,8 @@ public final class SightingWrites {
     private final Credibility credibility;
     /** Whether all managers of the last agreement read format 2. */
     private boolean allIdentify = true;
+    /** False only in a rehearsal, whose clock is virtual. */
+    private boolean dates = true;
 
     SightingWrites(CoreContext context, Workers workers, AttributeWrites writes, Credibility credibility) {
         this.credibility = credibility;
@@ -51,10 +58,27 @@ public final class SightingWrites {
         return allIdentify;
     }
 
+    void rehearse() {
+        dates = false;
+    }
+
+    /** The owner's stop has left a disk in use. The later probes of this node end the finding. */
+    void leftInUse(Disk disk, AgentEnded probe) {
+        var service = context.configuration().replicated().serviceOf(probe.service());
+        var standing = new SightingRules(context, service).probedOn(context.self());
+        boolean isOther = context.attributes().disks().identity(disk.part())
+                .filter(stored -> probe.identity().compare(stored) == Identity.Match.OTHER).isPresent();
+        if (!isOther && standing.filter(seen -> seen.has(Credence.OVERRULED)).isEmpty()) {
+            probed(standing, Optional.of(new Sighting(service, context.self(), Kind.MISPLACED, probe.node(),
+                    context.wallSeconds(), context.configuration().version(), ProbeResult.cut(probe.output()),
+                    Credence.FULL, new TreeMap<>(Map.of(probe.node(), probe.identity().text())))));
+        }
+    }
+
     /** A probe of this node has ended. */
     void probed(Optional<Sighting> before, Optional<Sighting> found) {
         String here = context.nameOf(context.self());
-        var now = found.map(this::readableByAll);
+        var now = found.map(this::readableByAll).map(seen -> dates ? seen : seen.undated());
         if (now.isEmpty()) {
             before.filter(seen -> seen.kind().isStray() && SightingRules.objects(seen)).ifPresent(seen ->
                     new Decisions(context).tell(seen.service(), "probe on " + here, "the stray copy has gone"));

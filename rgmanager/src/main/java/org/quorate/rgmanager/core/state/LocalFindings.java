@@ -9,9 +9,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Disk;
+import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
 
@@ -27,6 +29,8 @@ public final class LocalFindings {
     private final SortedMap<ServiceName, Disk> identifying = new TreeMap<>();
     /** Tells the resources whose status check has succeeded while they were stopped; set once, by the probes. */
     private Predicate<TreeNode> lyingChecks = _ -> false;
+    /** Publishes the probe that has found a disk in use after its stop; set once, by the probes. */
+    private BiConsumer<Disk, AgentEnded> disksInUse = (_, _) -> { };
 
     /**
      * An operation that an agent has failed.
@@ -64,6 +68,15 @@ public final class LocalFindings {
     /** The disk that the ended call of a service was to identify, if it was such a call. */
     public Optional<Disk> takeIdentifying(ServiceName service) {
         return Optional.ofNullable(identifying.remove(service));
+    }
+
+    public void publishDisksBy(BiConsumer<Disk, AgentEnded> publisher) {
+        disksInUse = publisher;
+    }
+
+    /** A probe has found that a disk is still in use here after its stop. */
+    public void leftInUse(Disk disk, AgentEnded probe) {
+        disksInUse.accept(disk, probe);
     }
 
     public void judgeChecksBy(Predicate<TreeNode> lies) {

@@ -52,6 +52,8 @@ final class TreeRun {
     private Optional<RunAgent> adopting = Optional.empty();
     /** The start that waits for the running call to tell the identity of its disk. */
     private Optional<RunAgent> identifying = Optional.empty();
+    /** The disk that an OCF agent has just stopped, while the running call looks for a further use of it. */
+    private Optional<DiskCalls> leaving = Optional.empty();
 
     private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {
         this.service = service;
@@ -113,6 +115,9 @@ final class TreeRun {
         if (identifying.isPresent()) {
             return startIdentified(identifying.get(), told);
         }
+        if (leaving.isPresent()) {
+            return left(leaving.get(), told);
+        }
         var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
             // It says nothing about the resource, which is checked again if it stays.
@@ -131,8 +136,30 @@ final class TreeRun {
             running.ifPresent(agent -> failures.add(agent, ended));
             running.flatMap(agent -> SelfFence.after(agent, ended, configuration.root(service).orElseThrow()))
                     .ifPresent(context::put);
+        } else if (searchAfterStop()) {
+            return Optional.empty();
         }
         return advance(walk.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
+    }
+
+    /** Begins the search for a use that the stop of an OCF agent has ignored, and returns whether it has. */
+    private boolean searchAfterStop() {
+        leaving = running.filter(call -> isStop() && call.operation().equals("stop") && !precaution && !inEmergency)
+                .flatMap(this::diskOf).filter(calls -> !calls.disk().comparesItself());
+        leaving.map(calls -> calls.search(false)).ifPresent(search -> {
+            running = Optional.of(search);
+            context.calls().begin(service, search, priority, ticket);
+        });
+        return leaving.isPresent();
+    }
+
+    /** The stop succeeds, so that no node is fenced. The finding precedes its end, and holds up the next start. */
+    private Optional<Outcome> left(DiskCalls calls, AgentEnded searched) {
+        leaving = Optional.empty();
+        if (searched.exitCode() == AgentExit.MISPLACED) {
+            context.findings().leftInUse(calls.disk(), searched);
+        }
+        return advance(walk.on(new OperationEnded(searched.node(), 0), context.now()));
     }
 
     private Optional<Outcome> adoptOrStart(RunAgent start, AgentEnded searched) {
@@ -163,7 +190,8 @@ final class TreeRun {
 
     private Optional<Outcome> startIdentified(RunAgent start, AgentEnded identified) {
         identifying = Optional.empty();
-        if (identified.exitCode() == AgentExit.OTHER_DISK) {
+        if (identified.exitCode() == AgentExit.OTHER_DISK
+                || diskOf(start).filter(calls -> calls.isOpen(identified)).isPresent()) {
             return refuse(start, identified.output());
         }
         run(start);
