@@ -84,6 +84,7 @@ public final class ServiceConfiguration {
     private final CheckSlots slots;
     private final EventTriggers triggers;
     private final Recipients recipients;
+    private final StopFailure stopFailure;
 
     private ServiceConfiguration(ClusterConfig cluster, ResourceRules types, Optional<Integer> edition) {
         this.cluster = cluster;
@@ -105,6 +106,7 @@ public final class ServiceConfiguration {
         importance = new Importance(this, settings);
         triggers = EventTriggers.read(cluster);
         recipients = Recipients.read(cluster);
+        stopFailure = new StopFailure(cluster.root());
         var limit = cluster.rm().statusChildMax();
         slots = limit.isPresent() ? CheckSlots.of(limit.getAsInt()) : CheckSlots.unlimited();
     }
@@ -322,7 +324,7 @@ public final class ServiceConfiguration {
     /** Whether a node that cannot stop this service is to be fenced. */
     public boolean fencesAfterFailedStop(ServiceName service) {
         var whole = replicated.serviceOf(service);
-        return StopFailure.fences(cluster.root(), whole, replicated.hasPrimary(whole));
+        return stopFailure.fences(whole, replicated.hasPrimary(whole));
     }
 
     /** Names of the nodes by their ids. */

@@ -1,6 +1,8 @@
 package org.quorate.rgmanager.core.policy;
 
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.xml.Element;
@@ -12,17 +14,22 @@ import org.quorate.config.xml.Element;
 final class StopFailure {
     private static final String ATTRIBUTE = "stop_failure";
 
-    private StopFailure() {}
+    /** The setting of {@code rm}. */
+    private final Optional<String> general;
+    /** By the name of a service with its type, its own setting; fixed after construction. */
+    private final SortedMap<String, String> own = new TreeMap<>();
 
-    /** Whether a failed stop of this service leads to fencing; {@code byDefault} where neither says. */
-    static boolean fences(Element cluster, ServiceName service, boolean byDefault) {
-        return cluster.child("rm").flatMap(rm -> own(rm, service).or(() -> rm.attribute(ATTRIBUTE)))
-                .map("fence"::equalsIgnoreCase).orElse(byDefault);
+    StopFailure(Element cluster) {
+        general = cluster.child("rm").flatMap(rm -> rm.attribute(ATTRIBUTE));
+        cluster.child("rm").stream().flatMap(rm -> Stream.concat(Stream.of(rm), rm.children("resources")))
+                .flatMap(parent -> parent.children().stream())
+                .forEach(element -> element.attribute(ATTRIBUTE).ifPresent(word ->
+                        own.putIfAbsent(element.name() + ":" + element.attribute("name", ""), word)));
     }
 
-    private static Optional<String> own(Element rm, ServiceName service) {
-        return Stream.concat(Stream.of(rm), rm.children("resources")).flatMap(parent -> parent.children().stream())
-                .filter(element -> service.text().equals(element.name() + ":" + element.attribute("name", "")))
-                .flatMap(element -> element.attribute(ATTRIBUTE).stream()).findFirst();
+    /** Whether a failed stop of this service leads to fencing; {@code byDefault} where neither says. */
+    boolean fences(ServiceName service, boolean byDefault) {
+        return Optional.ofNullable(own.get(service.text())).or(() -> general).map("fence"::equalsIgnoreCase)
+                .orElse(byDefault);
     }
 }
