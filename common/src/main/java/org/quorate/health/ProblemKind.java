@@ -165,8 +165,7 @@ public enum ProblemKind {
             "It holds nothing up, but stop it on {1} if it is a copy." + Remedy.OVERRULING),
     FINDING_OVERRULED(Severity.WARNING, "The finding of {2} of {0} on {1} is overruled",
             "If it is a copy, the service can run twice, so stop it on {1}. If it is not, give the resource"
-                    + " __no_probe_on=\"{1}\" in cluster.conf; if it is a disk of {1} itself, also leave {1} out of a"
-                    + " restricted failover domain, or the service will use that disk."),
+                    + " __no_probe_on=\"{1}\" in cluster.conf."),
     NAMESAKE(Severity.WARNING, "{2} of {0} means another object on {1} than on the other nodes",
             "The service avoids {1}, so name a shared disk by its UUID or its path in /dev/disk/by-id, or leave {1}"
                     + " out of a restricted failover domain. Only if it is the same object after all, overrule the"
