@@ -2,7 +2,6 @@ package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
 import static org.quorate.api.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;

@@ -3,7 +3,6 @@ package org.quorate.rgmanager.core.probe;
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -69,9 +68,11 @@ public final class SightingWrites {
         boolean isOther = context.attributes().disks().identity(disk.part())
                 .filter(stored -> probe.identity().compare(stored) == Identity.Match.OTHER).isPresent();
         if (!isOther && standing.filter(seen -> seen.has(Credence.OVERRULED)).isEmpty()) {
+            var found = new TreeMap<String, String>();
+            found.put(probe.node(), probe.identity().text());
             probed(standing, Optional.of(new Sighting(service, context.self(), Kind.MISPLACED, probe.node(),
                     context.wallSeconds(), context.configuration().version(), ProbeResult.cut(probe.output()),
-                    Credence.FULL, new TreeMap<>(Map.of(probe.node(), probe.identity().text())))));
+                    Credence.FULL, found)));
         }
     }
 
