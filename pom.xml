@@ -69,40 +69,48 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.21.Final</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>3.3.1</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- Not installed: CycloneDX needs Jackson 2, and so do the released sources that the API's test compiles. -->
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.23.0</version>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-bom</artifactId>
-        <version>12.1.15</version>
+        <version>12.1.16</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>5.14.4</version>
+        <version>6.1.3</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.woodstox</groupId>
         <artifactId>woodstox-core</artifactId>
-        <version>7.3.0</version>
+        <version>7.4.0</version>
       </dependency>
       <dependency>
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
-        <version>5.5.7.Final</version>
+        <version>5.5.9.Final</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>
@@ -134,12 +142,12 @@
       <dependency>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-core-java</artifactId>
-        <version>10.2.1</version>
+        <version>13.5.0</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark</artifactId>
-        <version>0.27.0</version>
+        <version>0.33.0</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -149,7 +157,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.8</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
@@ -159,28 +167,28 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>1.5.8</version>
+        <version>3.0.9</version>
         <exclusions>
           <exclusion>
-            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
-        <version>1.5.0</version>
+        <artifactId>archunit-junit6</artifactId>
+        <version>1.5.1</version>
       </dependency>
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
-        <version>0.27.0</version>
+        <version>1.1.0</version>
         <exclusions>
           <!-- Only its reports in XML need this. -->
           <exclusion>
@@ -251,7 +259,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -260,6 +268,7 @@
           <configuration>
             <parameters>true</parameters>
             <fork>true</fork>
+            <executable>${java.home}/bin/javac</executable>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
@@ -276,7 +285,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -296,7 +305,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>
               -ea -Xmx1g -XX:+UseSerialGC ${quorate.test.jit} ${quorate.test.names} --enable-native-access=ALL-UNNAMED
@@ -316,42 +325,27 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- .mvn/jvm.config hides the stack trace that would bury the script's message. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
-            <id>prerequisites</id>
-            <phase>validate</phase>
+            <id>versions</id>
             <goals>
-              <goal>exec</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/.mvn/prerequisites</argument>
-                <argument>build</argument>
-                <argument>${java.home}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- It is not marked thread-safe, and .mvn/jvm.config hides that warning: the parent fills its cache before
-             any module runs. .mvn/maven.config turns off resumable downloads, which would share temporary files. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <id>find-jdk-25</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>The build needs Maven 3.10 or later. Install it, or run ./mvnw in place of mvn.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>The build needs JDK 25. Make it the default, or name it in JAVA_HOME.</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -391,7 +385,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <!-- The poms that "mvn install" stores name their version, and need no parent. -->
@@ -487,7 +481,7 @@
               <dependency>
                 <groupId>com.puppycrawl.tools</groupId>
                 <artifactId>checkstyle</artifactId>
-                <version>12.3.1</version>
+                <version>14.6.0</version>
               </dependency>
             </dependencies>
             <configuration>
@@ -537,7 +531,7 @@
                       <path>
                         <groupId>com.google.errorprone</groupId>
                         <artifactId>error_prone_core</artifactId>
-                        <version>2.53.0</version>
+                        <version>2.54.0</version>
                       </path>
                     </annotationProcessorPaths>
                   </configuration>

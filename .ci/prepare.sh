@@ -11,6 +11,7 @@ done
     echo "JDK 25 is not installed: the build needs one in /usr/lib/jvm (it need not be the default)" >&2
     exit 1
 }
+export JAVA_HOME=$jdk
 
 install_tools() {
     apt-get update -q
@@ -24,7 +25,6 @@ install_tools() {
         gcc libc6-dev pkg-config lvm2-lockd bindfs libfuse3-dev mmdebstrap firewalld dbus-daemon tcpdump \
         openssh-server openssh-client openssl rpm qemu-system-x86 xz-utils zstd \
         chromium fonts-wqy-microhei shellcheck git spin prometheus mkdocs mkdocs-material ansible-core ansible-lint
-    command -v npm >/dev/null || apt-get install -yq --no-install-recommends npm
 }
 
 prepare() {
@@ -34,8 +34,8 @@ prepare() {
         echo "namespaces are not allowed here, and the tests of whole nodes need them: run as root" >&2
         exit 1
     }
-    # The linter and the browser tests need these packages.
-    (cd conga/web && npm ci --ignore-scripts --no-audit --no-fund)
+    # The linter and the browser tests need these packages, and the Node.js that package.json names.
+    (cd conga/web && npm ci --engine-strict --ignore-scripts --no-audit --no-fund)
     rm -f system-tests/target/violations
 }
 

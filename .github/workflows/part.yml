@@ -26,7 +26,7 @@ jobs:
       PART: ${{ inputs.part }}
     # .ci/in-debian runs these steps too. It needs each to begin with "run" or "uses", and each command on one line.
     steps:
-      - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates curl git maven
+      - run: apt-get update -q && apt-get install -yq --no-install-recommends ca-certificates curl git
       - uses: actions/checkout@v4
         with:
           # The upgrade tests build earlier releases.
@@ -37,7 +37,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       # For the newest PostgreSQL.
       - uses: mamba-org/setup-micromamba@v2
         if: inputs.tier == 'nightly'
@@ -46,6 +46,8 @@ jobs:
           init-shell: none
       # The tests' nodes look for Java there.
       - run: cp -a "$JAVA_HOME" /usr/lib/jvm/temurin-25 && echo JAVA_HOME=/usr/lib/jvm/temurin-25 >> "$GITHUB_ENV"
+      # Debian's Maven is too old.
+      - run: ./mvnw --version && ln -s "$HOME"/.m2/wrapper/dists/*/bin/mvn /usr/local/bin/mvn
       - run: git config --global --add safe.directory '*'
       # Coverage is a report and no check, so .ci/run does not spend time on it.
       - run: if [ "$PART" = quick ]; then set -- -Pcoverage; fi; ".ci/$TIER" "$PART" "$@"

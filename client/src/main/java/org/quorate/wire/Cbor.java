@@ -1,10 +1,12 @@
 package org.quorate.wire;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.quorate.wire.codec.Codecs;
 import org.quorate.wire.codec.InvalidValueException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 /**
  * Records to CBOR and back. A record travels as the map of its components by their names, unless it is {@link Bare} or
@@ -23,9 +25,9 @@ public final class Cbor {
     /** The record's bytes. */
     public static byte[] write(Object message) {
         var bytes = new ByteArrayOutputStream();
-        try (var out = FACTORY.createGenerator(bytes)) {
+        try (var out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
             CODECS.write(message, out);
-        } catch (IOException unwritable) {
+        } catch (JacksonException unwritable) {
             throw new IllegalArgumentException("not a message type: " + message.getClass().getName(), unwritable);
         }
         return bytes.toByteArray();

@@ -119,7 +119,7 @@ final class BillOfMaterials {
 
     private static LicenseChoice licence(String expression) {
         var choice = new LicenseChoice();
-        choice.setExpression(new Expression(expression));
+        choice.addExpression(new Expression(expression));
         return choice;
     }
 }

@@ -40,7 +40,7 @@ class BillOfMaterialsTest {
         assertThat(new JsonParser().validate(json, Version.VERSION_16)).isEmpty();
         var components = new JsonParser().parse(json).getComponents();
         assertThat(components).extracting(Component::getVersion, Component::getPurl,
-                one -> one.getLicenses().getExpression().getValue()).containsExactly(
+                one -> one.getLicenses().getItems().getFirst().getExpression().getValue()).containsExactly(
                 tuple("5.5.7.Final", "pkg:maven/org.jgroups/jgroups@5.5.7.Final", "Apache-2.0"),
                 tuple("4.2.1.Final", "pkg:maven/io.netty/netty-native@4.2.1.Final?classifier=linux-x86_64",
                         "Apache-2.0"),

@@ -1,13 +1,12 @@
 package org.quorate.tools;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.FileFindings;
@@ -19,6 +18,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
+import org.quorate.tools.cli.JsonText;
 
 /** {@code ccs_config_validate}: tells everything that is wrong with a cluster.conf, all at once. */
 public final class CcsConfigValidate {
@@ -152,36 +152,14 @@ public final class CcsConfigValidate {
     }
 
     private void json(String name, ClusterValidation validation) {
-        try (JsonGenerator to = new JsonFactory().createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-                .useDefaultPrettyPrinter()) {
-            to.writeStartObject();
-            to.writeStringField("file", name);
-            to.writeBooleanField("valid", validation.accepted());
-            if (validation.config().isPresent()) {
-                to.writeStringField("cluster", validation.config().get().name());
-                to.writeNumberField("config_version", validation.config().get().version());
-            }
-            to.writeArrayFieldStart("problems");
-            for (Problem problem : validation.problems()) {
-                to.writeStartObject();
-                to.writeNumberField("line", problem.at().line());
-                to.writeNumberField("column", problem.at().column());
-                to.writeStringField("severity", problem.severity().toString());
-                to.writeStringField("code", problem.code());
-                to.writeStringField("what", problem.what());
-                to.writeStringField("remedy", problem.remedy());
-                to.writeEndObject();
-            }
-            to.writeEndArray();
-            to.writeArrayFieldStart("missing_here");
-            for (String what : missing(validation)) {
-                to.writeString(what);
-            }
-            to.writeEndArray();
-            to.writeEndObject();
-        } catch (IOException impossible) {
-            throw new IllegalStateException("PrintStream does not throw", impossible);
-        }
-        out.println();
+        var json = new LinkedHashMap<>(JsonText.object("file", name, "valid", validation.accepted()));
+        validation.config().ifPresent(config ->
+                json.putAll(JsonText.object("cluster", config.name(), "config_version", config.version())));
+        json.put("problems", validation.problems().stream().map(problem -> JsonText.object(
+                "line", problem.at().line(), "column", problem.at().column(),
+                "severity", problem.severity().toString(), "code", problem.code(), "what", problem.what(),
+                "remedy", problem.remedy())).toList());
+        json.put("missing_here", List.copyOf(missing(validation)));
+        out.print(JsonText.of(json));
     }
 }

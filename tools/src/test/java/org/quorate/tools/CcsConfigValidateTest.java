@@ -2,7 +2,6 @@ package org.quorate.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.system.Paths;
+import tools.jackson.databind.ObjectMapper;
 
 class CcsConfigValidateTest {
     private static final String RIGHT = """
@@ -190,8 +190,8 @@ class CcsConfigValidateTest {
         var json = new ObjectMapper().readTree(out.text());
         assertThat(json.get("valid").booleanValue()).isTrue();
         assertThat(json.get("config_version").intValue()).isEqualTo(7);
-        assertThat(json.get("problems")).extracting(p -> p.get("severity").textValue() + " "
-                + p.get("code").textValue() + " " + p.get("line").intValue() + ":" + p.get("column").intValue())
+        assertThat(json.get("problems")).extracting(p -> p.get("severity").stringValue() + " "
+                + p.get("code").stringValue() + " " + p.get("line").intValue() + ":" + p.get("column").intValue())
                 .containsExactly("warning legacy 3:5", "warning attribute-unknown 3:5", "notice node-unfenced 3:5");
     }
 

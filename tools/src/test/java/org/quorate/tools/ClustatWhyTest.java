@@ -3,12 +3,9 @@ package org.quorate.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.tools.ScriptedCluster.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +27,9 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.tools.cli.ClockText;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class ClustatWhyTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -175,10 +175,10 @@ class ClustatWhyTest {
     }
 
     /** Fields may be added for readers; for this test each must be described and each described one there. */
-    private static JsonSchema schema() throws IOException {
+    private static Schema schema() throws IOException {
         var schema = JSON.readTree(Files.readString(SCHEMA));
         close(schema);
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema);
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema);
     }
 
     private static void close(JsonNode node) {
@@ -216,15 +216,15 @@ class ClustatWhyTest {
         serve(true);
         assertThat(clustat("--json", "--why", "amapp")).isZero();
         var document = JSON.readTree(printed());
-        assertThat(document.at("/cluster/name").asText()).isEqualTo("AMHA");
+        assertThat(document.at("/cluster/name").asString()).isEqualTo("AMHA");
         assertThat(document.at("/quorum/quorate").asBoolean()).isTrue();
         assertThat(document.at("/nodes/2/quorumDisk").asBoolean()).isTrue();
-        assertThat(document.at("/services/0/owner/name").asText()).isEqualTo("amcluster2");
+        assertThat(document.at("/services/0/owner/name").asString()).isEqualTo("amcluster2");
         assertThat(document.at("/services/1/owner").isNull()).isTrue();
         assertThat(document.at("/why/policy/restartsUsed").asInt()).isEqualTo(1);
         assertThat(document.at("/why/scores/2/room").asBoolean()).isFalse();
         assertThat(document.at("/why/decisions/0/by").isNull()).isTrue();
-        assertThat(document.at("/why/decisions/1/what").asText()).isEqualTo("start on amcluster2");
+        assertThat(document.at("/why/decisions/1/what").asString()).isEqualTo("start on amcluster2");
     }
 
     @ParameterizedTest(name = "clustat {0} exits with {1}: {2}")

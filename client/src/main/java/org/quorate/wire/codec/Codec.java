@@ -1,7 +1,7 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * How values of one type are written and read. Made once for a type; any thread may use it.
@@ -17,7 +17,7 @@ abstract class Codec<T> {
     }
 
     /** Writes a value that is something. */
-    abstract void write(T value, CBORGenerator out) throws IOException;
+    abstract void write(T value, JsonGenerator out);
 
     /** Reads the next value, which must not be null. */
     abstract T read(CborReader in) throws IOException;
@@ -28,7 +28,7 @@ abstract class Codec<T> {
 
     /** Writes a value or nothing. */
     @SuppressWarnings("unchecked")  // by their making, codecs meet values of their types alone
-    final void put(Object value, CBORGenerator out) throws IOException {
+    final void put(Object value, JsonGenerator out) {
         if (value == null) {
             out.writeNull();
         } else {

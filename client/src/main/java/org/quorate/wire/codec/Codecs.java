@@ -1,6 +1,5 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JsonGenerator;
 
 /** Writes and reads values with one cached codec per type. Thread-safe. */
 public final class Codecs {
@@ -27,7 +27,7 @@ public final class Codecs {
     }
 
     /** Writes a value, which must not be null. */
-    public void write(Object value, CBORGenerator out) throws IOException {
+    public void write(Object value, JsonGenerator out) {
         of(value.getClass()).put(value, out);
     }
 

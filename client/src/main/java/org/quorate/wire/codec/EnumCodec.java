@@ -1,8 +1,8 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.util.TreeMap;
+import tools.jackson.core.JsonGenerator;
 
 /** Constants travel by their names. */
 final class EnumCodec extends Codec<Enum<?>> {
@@ -18,7 +18,7 @@ final class EnumCodec extends Codec<Enum<?>> {
     }
 
     @Override
-    void write(Enum<?> value, CBORGenerator out) throws IOException {
+    void write(Enum<?> value, JsonGenerator out) {
         out.writeString(value.name());
     }
 

@@ -1,9 +1,9 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
 
 /** Lists of whatever a message may hold. */
 final class ListCodec extends Codec<List<?>> {
@@ -15,7 +15,7 @@ final class ListCodec extends Codec<List<?>> {
     }
 
     @Override
-    void write(List<?> value, CBORGenerator out) throws IOException {
+    void write(List<?> value, JsonGenerator out) {
         out.writeStartArray(value, value.size());
         for (Object element : value) {
             elements.put(element, out);

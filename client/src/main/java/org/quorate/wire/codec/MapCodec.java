@@ -1,10 +1,10 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import tools.jackson.core.JsonGenerator;
 
 /** Maps with texts or numbers for keys. What was read is in the order of its keys. */
 final class MapCodec extends Codec<Map<?, ?>> {
@@ -24,13 +24,13 @@ final class MapCodec extends Codec<Map<?, ?>> {
     }
 
     @Override
-    void write(Map<?, ?> value, CBORGenerator out) throws IOException {
+    void write(Map<?, ?> value, JsonGenerator out) {
         out.writeStartObject(value);
         for (Map.Entry<?, ?> entry : value.entrySet()) {
             if (entry.getKey() instanceof Integer number) {
-                out.writeFieldId(number);
+                out.writePropertyId(number);
             } else {
-                out.writeFieldName((String) entry.getKey());
+                out.writeName((String) entry.getKey());
             }
             values.put(entry.getValue(), out);
         }

@@ -1,6 +1,5 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -8,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
 
 /** Records: by the names of their components, or bare or positional if they are marked so. */
 abstract class RecordCodec extends Codec<Object> {
@@ -29,7 +29,7 @@ abstract class RecordCodec extends Codec<Object> {
             codec = codecs.of(component.getGenericType());
         }
 
-        void put(Object whole, CBORGenerator out) throws IOException {
+        void put(Object whole, JsonGenerator out) {
             try {
                 codec.put(accessor.invoke(whole), out);
             } catch (IllegalAccessException | InvocationTargetException broken) {
@@ -95,10 +95,10 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        void write(Object value, CBORGenerator out) throws IOException {
+        void write(Object value, JsonGenerator out) {
             out.writeStartObject();
             for (var component : components) {
-                out.writeFieldName(component.name);
+                out.writeName(component.name);
                 component.put(value, out);
             }
             out.writeEndObject();
@@ -125,7 +125,7 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        void write(Object value, CBORGenerator out) throws IOException {
+        void write(Object value, JsonGenerator out) {
             out.writeStartArray();
             for (var component : components) {
                 component.put(value, out);
@@ -154,7 +154,7 @@ abstract class RecordCodec extends Codec<Object> {
         }
 
         @Override
-        void write(Object value, CBORGenerator out) throws IOException {
+        void write(Object value, JsonGenerator out) {
             components[0].put(value, out);
         }
 

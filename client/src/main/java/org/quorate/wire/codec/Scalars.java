@@ -1,7 +1,7 @@
 package org.quorate.wire.codec;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
 
 /** Codecs of what has no parts. */
 final class Scalars {
@@ -30,7 +30,7 @@ final class Scalars {
         }
 
         @Override
-        void write(Integer value, CBORGenerator out) throws IOException {
+        void write(Integer value, JsonGenerator out) {
             out.writeNumber(value.intValue());
         }
 
@@ -46,7 +46,7 @@ final class Scalars {
         }
 
         @Override
-        void write(Long value, CBORGenerator out) throws IOException {
+        void write(Long value, JsonGenerator out) {
             out.writeNumber(value.longValue());
         }
 
@@ -62,7 +62,7 @@ final class Scalars {
         }
 
         @Override
-        void write(Boolean value, CBORGenerator out) throws IOException {
+        void write(Boolean value, JsonGenerator out) {
             out.writeBoolean(value);
         }
 
@@ -78,7 +78,7 @@ final class Scalars {
         }
 
         @Override
-        void write(String value, CBORGenerator out) throws IOException {
+        void write(String value, JsonGenerator out) {
             out.writeString(value);
         }
 
@@ -94,7 +94,7 @@ final class Scalars {
         }
 
         @Override
-        void write(byte[] value, CBORGenerator out) throws IOException {
+        void write(byte[] value, JsonGenerator out) {
             out.writeBinary(value);
         }
 

@@ -3,7 +3,6 @@ package org.quorate.wire.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -12,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 class CborReaderTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);
@@ -32,11 +33,11 @@ class CborReaderTest {
             var binary = new byte[random.nextInt(1 << random.nextInt(18))];
             random.nextBytes(binary);
             var written = new ByteArrayOutputStream();
-            try (var out = new CBORFactory().createGenerator(written)) {
+            try (var out = new CBORFactory().createGenerator(ObjectWriteContext.empty(), written)) {
                 out.writeStartObject();
-                out.writeFieldId(number);
+                out.writePropertyId(number);
                 out.writeString(text);
-                out.writeFieldName(text);
+                out.writeName(text);
                 out.writeBinary(binary);
                 out.writeEndObject();
                 out.writeNumber(number);

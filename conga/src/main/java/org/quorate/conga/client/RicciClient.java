@@ -2,7 +2,6 @@ package org.quorate.conga.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -37,6 +36,7 @@ import org.quorate.conga.node.Task;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Tokens;
+import tools.jackson.databind.JsonNode;
 
 /** A connection to one ricci whose certificate is pinned. Any thread may use it. */
 public final class RicciClient implements Closeable {

@@ -2,9 +2,6 @@ package org.quorate.conga.http;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.system.AtomicFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** JSON binding for records. A missing string, list or map is read as empty. */
 public final class Json {
@@ -23,30 +24,32 @@ public final class Json {
     private Json() {}
 
     private static ObjectMapper mapper() {
-        var mapper = new ObjectMapper();
+        // The HTTP API and the stored files rest on these settings, such as 0 for a missing number.
+        var mapper = JsonMapper.builder().configureForJackson2();
         for (var type : List.of(String.class, List.class, Map.class)) {
-            mapper.configOverride(type).setSetterInfo(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL));
+            mapper.withConfigOverride(type,
+                    values -> values.setNullHandling(JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL)));
         }
-        return mapper;
+        return mapper.build();
     }
 
     public static byte[] bytes(Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException failed) {
-            throw new IllegalArgumentException(failed);
-        }
+        return MAPPER.writeValueAsBytes(value);
     }
 
     /** Reads a reply or a stored file. Unknown fields are skipped, because a newer version may have written them. */
     public static <T> T read(byte[] bytes, Class<T> type) throws IOException {
-        return MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(bytes);
+        try {
+            return MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(bytes);
+        } catch (JacksonException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
+        }
     }
 
     static <T> T request(byte[] bytes, Class<T> type) {
         try {
             return Optional.ofNullable(MAPPER.readValue(bytes, type)).orElseThrow(IOException::new);
-        } catch (IOException malformed) {
+        } catch (IOException | JacksonException malformed) {
             // Jackson's own message quotes the input, which may hold a password.
             throw malformed.getCause() instanceof ApiException refused ? refused
                     : ApiException.invalid("the body must be a JSON object with the fields "
@@ -56,11 +59,15 @@ public final class Json {
 
     /** Reads a file; empty if it does not exist. */
     public static <T> Optional<T> load(Path file, Class<T> type) throws IOException {
+        byte[] stored;
         try {
-            return Optional.of(read(Files.readAllBytes(file), type));
+            stored = Files.readAllBytes(file);
         } catch (NoSuchFileException absent) {
             return Optional.empty();
-        } catch (JsonProcessingException damaged) {
+        }
+        try {
+            return Optional.of(read(stored, type));
+        } catch (IOException damaged) {
             throw new IOException(file + " is damaged; restore it or remove it", damaged);
         }
     }

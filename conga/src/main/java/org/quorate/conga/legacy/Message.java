@@ -4,9 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.dataformat.xml.XmlMapper;
-import com.fasterxml.jackson.dataformat.xml.deser.FromXmlParser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,12 +14,13 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import javax.xml.stream.XMLStreamException;
 import org.quorate.config.edit.ClusterEdit;
+import tools.jackson.core.JacksonException;
+import tools.jackson.dataformat.xml.XmlMapper;
+import tools.jackson.dataformat.xml.XmlReadFeature;
 
 /** A request of ricci 1.0, bound by Jackson. Repeated elements have methods, because different ones may alternate. */
 final class Message {
-    private static final XmlMapper MAPPER =
-            XmlMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .disable(FromXmlParser.Feature.PROCESS_XSI_NIL).build();
+    private static final XmlMapper MAPPER = XmlMapper.builder().disable(XmlReadFeature.PROCESS_XSI_NIL).build();
 
     @JsonProperty
     String version = "";
@@ -85,7 +83,7 @@ final class Message {
     /** Empty if the document is malformed or has a DTD. */
     static Optional<Message> read(byte[] bytes) {
         try {
-            var reader = MAPPER.getFactory().getXMLInputFactory()
+            var reader = MAPPER.tokenStreamFactory().getXMLInputFactory()
                     .createXMLStreamReader(new ByteArrayInputStream(bytes));
             reader.nextTag();
             String rootName = reader.getLocalName();
@@ -93,7 +91,7 @@ final class Message {
             message.rootName = rootName;
             message.source = bytes;
             return Optional.of(message);
-        } catch (IOException | XMLStreamException malformed) {
+        } catch (IOException | JacksonException | XMLStreamException malformed) {
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package org.quorate.conga.luci;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.conga.access.Guard;
@@ -12,6 +11,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.security.Permission;
+import tools.jackson.databind.JsonNode;
 
 /** The routes to what a cluster remembers. */
 record ActivityApi(Clusters clusters, Guard guard) {

@@ -1,6 +1,5 @@
 package org.quorate.conga.luci;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.TreeSet;
 import org.quorate.api.rgmanager.Explanation;
@@ -15,6 +14,7 @@ import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Permission;
 import org.quorate.health.ClusterStatus;
+import tools.jackson.databind.JsonNode;
 
 /** The routes that show and operate a cluster. */
 final class ClusterApi {

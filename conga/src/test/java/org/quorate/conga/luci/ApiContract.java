@@ -2,21 +2,21 @@ package org.quorate.conga.luci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.conga.http.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Holds every request and response of a test against the OpenAPI document. Undocumented fields fail. */
 final class ApiContract {
     private Optional<JsonNode> document = Optional.empty();
 
     void use(JsonNode openApi) {
-        assertThat(openApi.get("paths").findValuesAsText("summary")).isNotEmpty().doesNotContain("");
+        assertThat(openApi.get("paths").findValuesAsString("summary")).isNotEmpty().doesNotContain("");
         openApi.at("/components/schemas").forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
         document = Optional.of(openApi);
     }
@@ -36,9 +36,9 @@ final class ApiContract {
     }
 
     private void validate(String path, JsonNode body, JsonNode value) {
-        ObjectNode schema = body.findValue("schema").deepCopy();
+        var schema = (ObjectNode) body.findValue("schema").deepCopy();
         schema.set("components", document.orElseThrow().get("components"));
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema).validate(value))
-                .as(path).isEmpty();
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema)
+                .validate(value)).as(path).isEmpty();
     }
 }

@@ -3,7 +3,6 @@ package org.quorate.conga.luci;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.conga.http.Json;
+import tools.jackson.databind.JsonNode;
 
 /** A client of luci's API that keeps its cookie and CSRF token. */
 final class ApiUser {
@@ -26,7 +26,7 @@ final class ApiUser {
 
     record Reply(int status, JsonNode json, HttpHeaders headers) {
         String code() {
-            return json.path("code").asText();
+            return json.path("code").asString();
         }
 
         JsonNode ok() {
@@ -58,7 +58,7 @@ final class ApiUser {
         String cookie = reply.headers().firstValue("Set-Cookie").orElseThrow();
         assertThat(cookie).startsWith("__Host-").contains("Secure", "HttpOnly", "SameSite=Strict");
         var known = with("Cookie", cookie.split(";")[0]);
-        return known.with("X-CSRF-Token", known.get("/session").ok().get("csrf").asText());
+        return known.with("X-CSRF-Token", known.get("/session").ok().get("csrf").asString());
     }
 
     Reply get(String path) throws Exception {

@@ -3,7 +3,6 @@ package org.quorate.conga.luci;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
+import tools.jackson.databind.JsonNode;
 
 /** luci and ricci, with a script in the place of quorate that reports how it was called. */
 class CommandApiTest {
@@ -56,8 +56,8 @@ class CommandApiTest {
 
     private static JsonNode finished(String route, QuorateCall call) throws Exception {
         var task = console.admin.call("POST", CLUSTER + route, call).ok();
-        while (task.get("state").asText().equals("running")) {
-            task = console.admin.get(CLUSTER + "tasks/" + task.get("id").asText()).ok();
+        while (task.get("state").asString().equals("running")) {
+            task = console.admin.get(CLUSTER + "tasks/" + task.get("id").asString()).ok();
         }
         return task;
     }
@@ -67,10 +67,11 @@ class CommandApiTest {
         var call = call("service,restart,web,script:my $job", true);
         String called = "ann service,restart,web,script:my $job,--force,--json";
 
-        assertThat(console.admin.call("POST", CLUSTER + "service-commands/preview", call).ok().get("message").asText())
+        assertThat(console.admin.call("POST", CLUSTER + "service-commands/preview", call).ok().get("message")
+                .asString())
                 .isEqualTo(called + ",--dry-run (hidden)");
         var task = finished("service-commands", call);
-        assertThat(Stream.of("/state", "/result", "/undo/0", "/output").map(field -> task.at(field).asText()))
+        assertThat(Stream.of("/state", "/result", "/undo/0", "/output").map(field -> task.at(field).asString()))
                 .containsExactly("failed", "undone", "a", called + " (hidden)");
         assertThat(console.admin.get("/audit").ok().at("/entries/0").toString())
                 .contains("quorate service restart web script:my $job --force, task");
@@ -79,7 +80,7 @@ class CommandApiTest {
 
     @Test
     void aCommandThatDiesLeavesItsOutput() throws Exception {
-        assertThat(finished("node-commands", call("pause", false)).get("output").asText()).isEqualTo("progress");
+        assertThat(finished("node-commands", call("pause", false)).get("output").asString()).isEqualTo("progress");
     }
 
     @ParameterizedTest

@@ -71,10 +71,10 @@ class JointCommandTest {
         assertThat(reply.status()).as(because).isEqualTo(status);
         if (status == 200) {
             var task = reply.ok().get(0);
-            while (task.get("state").asText().equals("running")) {
-                task = console.admin.get(CLUSTER + "tasks/" + task.get("id").asText()).ok();
+            while (task.get("state").asString().equals("running")) {
+                task = console.admin.get(CLUSTER + "tasks/" + task.get("id").asString()).ok();
             }
-            assertThat(task.get("state").asText()).isEqualTo("succeeded");
+            assertThat(task.get("state").asString()).isEqualTo("succeeded");
         }
         assertThat(String.join("; ", Files.readAllLines(log)).replace("--json --dry-run --suppose-reached", "predicted")
                 .replaceAll("--own-part=(.) --force --json", "$1")).isEqualTo(calls);

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +28,9 @@ import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** luci as scripts, browsers and proxies meet it. Loopback is a trusted proxy here. */
 class LuciClientsTest {
@@ -59,7 +59,7 @@ class LuciClientsTest {
 
     private static ApiUser tokenOf(ApiUser user) throws Exception {
         return console.nobody.with("Authorization", "Bearer " + user.call("POST", "/tokens",
-                Map.of("name", "test", "days", 1)).ok().get("token").asText());
+                Map.of("name", "test", "days", 1)).ok().get("token").asString());
     }
 
     @Test
@@ -119,7 +119,7 @@ class LuciClientsTest {
                     .isEqualTo(attempt <= 5 ? 401 : 429);
         }
         console.nobody.with("X-Forwarded-For", "192.0.2.2").logIn("max");
-        assertThat(console.admin.get("/audit").ok().at("/entries/0/address").asText()).isEqualTo("192.0.2.2");
+        assertThat(console.admin.get("/audit").ok().at("/entries/0/address").asString()).isEqualTo("192.0.2.2");
         console.system.refusedAddresses().add("192.0.2.3");
         assertThat(token.with("X-Forwarded-For", "192.0.2.3").get("/clusters").status()).isEqualTo(401);
     }
@@ -154,13 +154,13 @@ class LuciClientsTest {
         var ids = new ArrayList<String>();
         for (int i = 0; i < 11; i++) {
             ids.add(console.admin.call("POST", CLUSTER + "/service-actions", new Operation("stop", "web", "")).ok()
-                    .get("id").asText());
+                    .get("id").asString());
         }
         await().until(() -> console.admin.get(CLUSTER + "/state").ok().toString(),
                 state -> state.contains(ids.getLast()) && !state.contains(ids.getFirst()));
         var task = await().until(() -> console.admin.get(CLUSTER + "/tasks/" + ids.getFirst()).ok(),
-                one -> one.get("state").asText().equals("succeeded"));
-        assertThat(task.get("output").asText()).isEqualTo("-s web");
+                one -> one.get("state").asString().equals("succeeded"));
+        assertThat(task.get("output").asString()).isEqualTo("-s web");
         assertThat(console.admin.get(CLUSTER + "/tasks/absent").status()).isEqualTo(404);
     }
 
@@ -188,7 +188,7 @@ class LuciClientsTest {
                         .isTrue()));
         assertThat(document.findValues("parameters").stream().flatMap(JsonNode::valueStream))
                 .allMatch(parameter -> parameter.has("description"));
-        assertThat(document.at("/components/schemas/Operation/properties/action/enum")).map(JsonNode::asText)
+        assertThat(document.at("/components/schemas/Operation/properties/action/enum")).map(JsonNode::asString)
                 .containsAll(Operation.SERVICE_ACTIONS.keySet());
     }
 
@@ -197,7 +197,7 @@ class LuciClientsTest {
     void committedOpenApiIsCurrent() throws Exception {
         var document = console.admin.get("/openapi.json").ok();
         document.withObject("/info").put("version", "1");
-        var mapper = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+        var mapper = JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
         String text = mapper.writerWithDefaultPrettyPrinter().writeValueAsString(
                 mapper.treeToValue(document, Map.class)) + "\n";
         var file = Path.of("../docs/openapi.json");

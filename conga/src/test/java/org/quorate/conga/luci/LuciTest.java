@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -47,6 +46,7 @@ import org.quorate.conga.security.Identity;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.system.Paths;
+import tools.jackson.databind.JsonNode;
 
 /** luci and the ricci of a stopped one-node cluster, both on loopback. */
 class LuciTest {
@@ -157,7 +157,7 @@ class LuciTest {
 
     private static ApiUser tokenOf(ApiUser user, Role most) throws Exception {
         return nobody.with("Authorization", "Bearer " + user.call("POST", "/tokens",
-                Map.of("name", "test", "days", 1, "roles", Map.of("*", most))).ok().get("token").asText());
+                Map.of("name", "test", "days", 1, "roles", Map.of("*", most))).ok().get("token").asString());
     }
 
     @ParameterizedTest
@@ -245,7 +245,7 @@ class LuciTest {
         Files.writeString(node.clusterConf(), CONF.replace("\"7", "\"8").replace("\"s3cret", "\"their-s3cret"));
         var changes = ann.get(DRAFT + "/changes").ok();
         assertThat(changes.toString()).doesNotContain("s3cret");
-        var choices = Map.of(changes.at("/conflicts/0/path").asText(), "mine");
+        var choices = Map.of(changes.at("/conflicts/0/path").asString(), "mine");
         assertThat(ann.call("POST", DRAFT + "/merge",
                 Map.of("revision", revision, "activeVersion", 7, "choices", choices)).code()).isEqualTo("outdated");
         assertThat(ann.get(DRAFT).ok().get("active").toString()).contains("\"8\"", "hidden:").doesNotContain("s3cret");
@@ -314,7 +314,7 @@ class LuciTest {
         assertThat(Luci.folder(node).resolve("server.pem")).hasContent(before);
         ann.call("PUT", "/certificate", Map.of("pem", pem)).ok();
         assertThat(RicciClient.probe(Ricci.identity(node), new RicciClient.Address("127.0.0.1", luci.port(), ""))
-                .fingerprint()).isEqualTo(next).isEqualTo(ann.get("/certificate").ok().get("fingerprint").asText());
+                .fingerprint()).isEqualTo(next).isEqualTo(ann.get("/certificate").ok().get("fingerprint").asString());
     }
 
     @Test
@@ -364,11 +364,11 @@ class LuciTest {
     @CsvSource({"127.0.0.0/8, 200, 127.0.0.1", "127.0.0.2, 401, ''"})
     void tokenWorksOnlyFromItsSourcesAndRecordsItsUse(String source, int status, String usedFrom) throws Exception {
         var token = nobody.with("Authorization", "Bearer " + ann.call("POST", "/tokens",
-                Map.of("name", source, "days", 1, "sources", List.of(source))).ok().get("token").asText());
+                Map.of("name", source, "days", 1, "sources", List.of(source))).ok().get("token").asString());
         assertThat(token.get("/clusters").status()).isEqualTo(status);
         var listed = ann.get("/tokens").ok().valueStream().toList().getLast();
-        assertThat(listed.get("usedFrom").asText()).isEqualTo(usedFrom);
-        assertThat(token.call("DELETE", "/tokens/" + listed.get("id").asText(), "").status()).isEqualTo(401);
+        assertThat(listed.get("usedFrom").asString()).isEqualTo(usedFrom);
+        assertThat(token.call("DELETE", "/tokens/" + listed.get("id").asString(), "").status()).isEqualTo(401);
     }
 
     @Test
@@ -474,7 +474,7 @@ class LuciTest {
     void keepsButDoesNotApplyABrokenDraft(String from, String to, int status) throws Exception {
         var view = ann.get(DRAFT).ok();
         var broken = ann.call("PUT", DRAFT,
-                Map.of("revision", view.get("revision"), "text", view.get("text").asText().replace(from, to))).ok();
+                Map.of("revision", view.get("revision"), "text", view.get("text").asString().replace(from, to))).ok();
         assertThat(broken.toString()).doesNotContain("s3cret");
         assertThat(apply(broken).status()).isEqualTo(status);
         assertThat(ann.call("POST", DRAFT + "/undo", "").ok().get("difference")).isEmpty();

@@ -2,7 +2,6 @@ package org.quorate.conga.luci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.access.Role;
 import org.quorate.conga.http.TrustedProxies;
+import tools.jackson.databind.JsonNode;
 
 /** A planner gets the same answers for a right guess of a secret as for a wrong one. */
 class SecretGuessTest {
@@ -101,13 +101,13 @@ class SecretGuessTest {
 
     private static JsonNode replace(ApiUser user, JsonNode view, String from, String to) throws Exception {
         return user.call("PUT", DRAFT, Map.of("revision", view.get("revision"),
-                "text", view.get("text").asText().replaceFirst(from, to))).ok();
+                "text", view.get("text").asString().replaceFirst(from, to))).ok();
     }
 
     @Test
     void hidesWhatTheAgentDescribesAsSecret() throws Exception {
         assertThat(planner.get(DRAFT).ok().toString()).contains("pin=").doesNotContain("s3cret");
-        assertThat(planner.get(CLUSTER + "/forms/fence_own").ok().at("/fields/1/traits/0").asText())
+        assertThat(planner.get(CLUSTER + "/forms/fence_own").ok().at("/fields/1/traits/0").asString())
                 .isEqualTo("secret");
         assertThat(planner.get(CLUSTER + "/fence-proofs").ok()).hasSize(1);
     }

@@ -133,17 +133,17 @@ class WalkApiTest {
     void aDrillThatCannotStartIsRefusedWithItsReason() throws Exception {
         String body = "{'mode':'services','timeout':'1'}";
 
-        assertThat(post(CLUSTER + "service-drills/preview", body).ok().get("result").asText()).isEqualTo("failed");
+        assertThat(post(CLUSTER + "service-drills/preview", body).ok().get("result").asString()).isEqualTo("failed");
         var refusal = post(CLUSTER + "service-drills", body);
         assertThat(refusal.status()).isEqualTo(409);
-        assertThat(refusal.json().get("title").asText()).isEqualTo("unwell (hidden)");
+        assertThat(refusal.json().get("title").asString()).isEqualTo("unwell (hidden)");
     }
 
     @Test
     void listsThePastWalksWithTheirOutages() throws Exception {
         var all = USERS.get(Role.VIEWER).get(CLUSTER + "walks").ok().get("all");
 
-        assertThat(all).map(one -> one.get("id") + " " + one.get("mode").asText() + " " + one.get("state").asText()
+        assertThat(all).map(one -> one.get("id") + " " + one.get("mode").asString() + " " + one.get("state").asString()
                 + " " + one.at("/longest/0/ms")).containsExactly("9000 patch failed 500", "1000 services failed 500");
     }
 
@@ -175,12 +175,12 @@ class WalkApiTest {
             console.admin.call("POST", "/agents/enrol", Map.of("host", agent.host(), "port", agent.port(),
                     "fingerprint", agent.fingerprint(), "secret", "any")).ok();
             console.admin.call("POST", "/import", Map.of("agents", Map.of("n1", agent))).ok();
-            await().until(() -> console.admin.get("/clusters/old/state").ok().at("/agents/n1").asText().isEmpty());
+            await().until(() -> console.admin.get("/clusters/old/state").ok().at("/agents/n1").asString().isEmpty());
 
             assertThat(List.of(console.admin.get("/clusters/old/walks"), console.admin.get("/clusters/old/walks/1"),
                     post("/clusters/old/walks/1/abort", "{}"),
                     post("/clusters/old/service-drills", "{'mode':'services'}")))
-                    .allMatch(reply -> reply.json().get("title").asText().contains("Upgrade"))
+                    .allMatch(reply -> reply.json().get("title").asString().contains("Upgrade"))
                     .map(ApiUser.Reply::code).containsExactly("no-record", "no-record", "no-record", "no-command");
         }
     }

@@ -1,10 +1,10 @@
 package org.quorate.systemtest.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The fields of a command's earlier output that a later one lacks, or has with another type. */
 public final class JsonBreaks {
@@ -13,7 +13,7 @@ public final class JsonBreaks {
     private JsonBreaks() {}
 
     /** One line for each. A null and an empty list depend on the cluster's state, and fit any content. */
-    public static List<String> between(String before, String after) throws JsonProcessingException {
+    public static List<String> between(String before, String after) throws JacksonException {
         return between("$", JSON.readTree(before), JSON.readTree(after));
     }
 

@@ -1,7 +1,5 @@
 package org.quorate.systemtest.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +7,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The changes between two OpenAPI 3.1 documents that break a script or a generated client. The library openapi-diff
@@ -88,7 +88,7 @@ final class OpenApiBreaks {
     private static JsonNode inputs(JsonNode operation) {
         var inputs = JsonNodeFactory.instance.objectNode();
         operation.path("parameters").forEach(one ->
-                inputs.set(one.path("in").asText() + " parameter " + one.path("name").asText(), one));
+                inputs.set(one.path("in").asString() + " parameter " + one.path("name").asString(), one));
         operation.optional("requestBody").ifPresent(body -> inputs.set("body", body));
         return inputs;
     }
@@ -120,8 +120,8 @@ final class OpenApiBreaks {
 
     /** A reference may lead to another name, if the schema there is compatible. */
     private void named(String place, JsonNode old, JsonNode now, Use use) {
-        String from = old.path("$ref").asText();
-        String to = now.path("$ref").asText();
+        String from = old.path("$ref").asString();
+        String to = now.path("$ref").asString();
         if (from.isEmpty() || to.isEmpty() || compared.add(List.of(from, to, use))) {
             kept(from.equals(to) ? "schema " + from.replaceAll(".*/", "") : place,
                     from.isEmpty() ? old : before.at(from.substring(1)), to.isEmpty() ? now : after.at(to.substring(1)),

@@ -2,8 +2,6 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -22,6 +20,8 @@ import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.OwnerWatch;
 import org.quorate.systemtest.kit.Polling;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Random commands with typing mistakes, stale files, interruptions, forgotten pauses and work by hand, among
@@ -315,10 +315,10 @@ final class CarelessAdministrator {
     private boolean cutPowerIfOk() throws IOException {
         var check = first().run(Cluster.PATIENCE, "quorate", "check", "--now", "-t", "20", "--json");
         var problems = JSON.readTree(check.out()).required("problems").valueStream()
-                .filter(one -> !List.of("notice", "busy").contains(one.path("severity").asText())).toList();
+                .filter(one -> !List.of("notice", "busy").contains(one.path("severity").asString())).toList();
         problems.forEach(one -> System.out.println("check: " + one));
         if (check.status() > 1 || !problems.stream()
-                .allMatch(one -> KNOWN_WARNINGS.contains(one.path("kind").asText() + " " + one.path("names")))) {
+                .allMatch(one -> KNOWN_WARNINGS.contains(one.path("kind").asString() + " " + one.path("names")))) {
             return false;
         }
         var seen = workloads.now();
@@ -380,7 +380,7 @@ final class CarelessAdministrator {
             var report = JSON.readTree(output.out());
             assertThat(output.err()).doesNotContain("Exception");
             assertThat(output.success()).as(output.toString())
-                    .isEqualTo(List.of("done", "unchanged").contains(report.path("result").asText()));
+                    .isEqualTo(List.of("done", "unchanged").contains(report.path("result").asString()));
             return report;
         });
     }
@@ -394,7 +394,7 @@ final class CarelessAdministrator {
         var judge = new ChangeJudge(workloads.services(), before, workloads.now(), file.equals(file()));
         judgements.check(() -> judge.judge(report, byHand));
         assertNodesUnharmed();
-        String result = report.path("result").asText();
+        String result = report.path("result").asString();
         if (report.path("changed").asBoolean() && !result.equals("done")) {
             awaitCalm();
         }

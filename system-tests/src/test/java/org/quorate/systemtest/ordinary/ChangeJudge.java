@@ -2,11 +2,11 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Compares what a changing command has said with what the nodes' kernels show before and after it. */
 record ChangeJudge(List<String> services, List<Workloads.Active> before, List<Workloads.Active> after,
@@ -21,7 +21,7 @@ record ChangeJudge(List<String> services, List<Workloads.Active> before, List<Wo
      * @param byHand the services of which somebody has started or stopped something, unseen so far
      */
     void judge(JsonNode report, Set<String> byHand) {
-        String result = report.path("result").asText();
+        String result = report.path("result").asString();
         if (result.equals("done")) {
             services.stream().filter(service -> !byHand.contains(service))
                     .forEach(service -> asPreviewed(service, report));
@@ -36,7 +36,7 @@ record ChangeJudge(List<String> services, List<Workloads.Active> before, List<Wo
 
     private void asPreviewed(String service, JsonNode report) {
         var preview = report.path("services").valueStream()
-                .filter(one -> one.path("name").asText().equals("service:" + service)).toList();
+                .filter(one -> one.path("name").asString().equals("service:" + service)).toList();
         String lines = preview.stream().map(one -> one.path("lines").toString()).collect(Collectors.joining());
         var place = PLACE.matcher(lines);
         var left = Workloads.of(service, after);

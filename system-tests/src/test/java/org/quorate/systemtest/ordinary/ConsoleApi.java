@@ -2,14 +2,14 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.quorate.demo.site.Blade;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The console's HTTP API. luci, ricci and the client all run inside one node, and talk over its loopback. */
 record ConsoleApi(Blade node) {
@@ -41,12 +41,12 @@ record ConsoleApi(Blade node) {
         var preview = (ObjectNode) Awaitility.await("a preview").atMost(Cluster.PATIENCE)
                 .until(() -> call(route + "/preview", body), answer -> answer.has("result"));
         var task = call(route, body);
-        while (task.path("state").asText().equals("running")) {
-            task = call("tasks/" + task.path("id").asText(), "");
+        while (task.path("state").asString().equals("running")) {
+            task = call("tasks/" + task.path("id").asString(), "");
         }
-        String result = task.path("result").asText();
+        String result = task.path("result").asString();
         assertThat(result).as(task.toString()).isNotEmpty();
-        return preview.put("result", result).put("message", task.path("output").asText())
+        return preview.put("result", result).put("message", task.path("output").asString())
                 .put("changed", List.of("done", "unsettled").contains(result) || !task.path("undo").isEmpty());
     }
 

@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.systemtest.ordinary.Upkeep.sh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -25,6 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Violations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The table of docs/dev/hidden-fault-tests.md. Each fault is planted on both standbys of three nodes. Either
@@ -104,7 +105,7 @@ class HiddenFaultsTest extends OneCluster {
         var output = owner().run(LIMIT, "sh", "-c", "quorate check --json " + options);
         try {
             return new ObjectMapper().readTree(output.out());
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(output.toString(), malformed);
         }
     }
@@ -117,9 +118,9 @@ class HiddenFaultsTest extends OneCluster {
     private void awaitWell() {
         eventually(() -> {
             var report = check("-t 10");
-            report = report.findValuesAsText("kind").stream().anyMatch(kind -> kind.matches("fence-.*|wrong-plug"))
+            report = report.findValuesAsString("kind").stream().anyMatch(kind -> kind.matches("fence-.*|wrong-plug"))
                     ? check("-t 10 --now") : report;
-            assertThat(report.get("verdict").asText()).as("%s", report).isEqualTo("well");
+            assertThat(report.get("verdict").asString()).as("%s", report).isEqualTo("well");
         });
     }
 
@@ -242,8 +243,8 @@ class HiddenFaultsTest extends OneCluster {
         try {
             eventually(() -> {
                 var report = check("--now -t 3");
-                assertThat(report.findValuesAsText("kind")).as("%s", report).contains(fault.kind());
-                assertThat(report.get("verdict").asText()).isNotIn("well", "busy");
+                assertThat(report.findValuesAsString("kind")).as("%s", report).contains(fault.kind());
+                assertThat(report.get("verdict").asString()).isNotIn("well", "busy");
             });
         } finally {
             fault.repair().run();
@@ -260,15 +261,15 @@ class HiddenFaultsTest extends OneCluster {
         assertThat(Cluster.asNobody(owner(), "quorate check --now").err()).contains("only root");
         sh(tester, "ip route add unreachable 192.168.110.47; ! fence_check -f; ip route del unreachable"
                 + " 192.168.110.47");
-        assertThat(check("-t 10").findValuesAsText("kind")).contains("fence-device-fails");
+        assertThat(check("-t 10").findValuesAsString("kind")).contains("fence-device-fails");
         sh(tester, "fence_check -f");
-        assertThat(check("-t 10").get("verdict").asText()).isEqualTo("well");
+        assertThat(check("-t 10").get("verdict").asString()).isEqualTo("well");
     }
 
     @Test
     @Order(4)
     void aCrashOfThePrimaryIsAWarningThatCanBeAccepted() {
-        assertThat(check("-t 10").get("instances")).map(one -> one.get("role").asText() + " "
+        assertThat(check("-t 10").get("instances")).map(one -> one.get("role").asString() + " "
                         + one.get("canTakeOver") + " " + one.get("lagBytes"))
                 .containsExactlyInAnyOrder("primary false -1", "replica true 4096", "replica true 4096");
         cluster.nodes().forEach(node -> sh(node, "! grep -q 8 /run/db || rm /run/db"));
@@ -279,7 +280,7 @@ class HiddenFaultsTest extends OneCluster {
         eventually(() -> assertThat(Cluster.asNobody(cluster.others(owner()).getLast(), "quorate check -t 10").text())
                 .startsWith("OK: ").contains("accepted: db failed a short while ago", ": a drill"));
         sh(owner(), "quorate accept --withdraw service-recovered");
-        assertThat(check("-t 10").get("verdict").asText()).isEqualTo("warning");
+        assertThat(check("-t 10").get("verdict").asString()).isEqualTo("warning");
         sh(owner(), "clusvcadm -Z db; clusvcadm -U db");
     }
 
@@ -289,7 +290,7 @@ class HiddenFaultsTest extends OneCluster {
         awaitWell();
         harmless().forEach(fault -> fault.plant().run());
         var report = check("--now -t 10");
-        assertThat(report.get("verdict").asText()).as("%s", report).isEqualTo("well");
+        assertThat(report.get("verdict").asString()).as("%s", report).isEqualTo("well");
 
         Blade lost = owner();
         lost.powerOff();

@@ -2,8 +2,6 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.Needs;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Seeded faults on real nodes. {@code quorate node why} is asked while the node is away and when it is back, and is
@@ -155,7 +155,7 @@ class NodeWhyTest {
         if (one.loss() == Loss.STOP_FAILS) {
             other.run("sh", "-c", "clusvcadm -d fragile$(wc -l < /srv/shared/fragile)").text();
         }
-        return new Result(one, away.path("cause").asText(), back.path("cause").asText());
+        return new Result(one, away.path("cause").asString(), back.path("cause").asString());
     }
 
     private static long count(Blade node, String words) {

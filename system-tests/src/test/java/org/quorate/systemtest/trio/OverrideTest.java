@@ -118,8 +118,8 @@ class OverrideTest {
 
     private void assertMonitoringSeesIt() {
         var health = Trio.json(trio.at(1, "quorate", "check", "--json").out());
-        assertThat(health.path("verdict").asText()).isEqualTo("critical");
-        assertThat(health.at("/problems/0/kind").asText()).isEqualTo("override-runs-twice");
+        assertThat(health.path("verdict").asString()).isEqualTo("critical");
+        assertThat(health.at("/problems/0/kind").asString()).isEqualTo("override-runs-twice");
 
         trio.at(1, "sh", "-ec", """
                 cd /tmp

@@ -61,8 +61,8 @@ interface ReplicaCases extends Cases {
     /** The state and the note of each node's instance. */
     default List<String> rows(String service) {
         return trio().seen(1).path("services").valueStream()
-                .filter(one -> one.path("name").asText().equals("service:" + service))
+                .filter(one -> one.path("name").asString().equals("service:" + service))
                 .flatMap(one -> one.path("instances").valueStream())
-                .map(row -> (row.path("state").asText() + " " + row.path("note").asText("")).strip()).toList();
+                .map(row -> (row.path("state").asString() + " " + row.path("note").asString("")).strip()).toList();
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Faults and requests at random, on real nodes: nothing ever runs twice, and when the storm is over everything runs

@@ -2,10 +2,7 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -24,6 +21,9 @@ import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Sites;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Three blades with a cluster, and what an administrator says and sees there. */
 final class Trio implements AutoCloseable {
@@ -117,8 +117,8 @@ final class Trio implements AutoCloseable {
     String state(String service) {
         JsonNode services = seen(1, 2, 3).path("services");
         for (JsonNode one : services) {
-            if (one.path("name").asText().equals(service)) {
-                return (one.path("state").asText() + " " + one.path("owner").path("id").asText("")).strip();
+            if (one.path("name").asString().equals(service)) {
+                return (one.path("state").asString() + " " + one.path("owner").path("id").asString("")).strip();
             }
         }
         return "unknown";
@@ -140,8 +140,8 @@ final class Trio implements AutoCloseable {
     static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(text, e);
+        } catch (JacksonException e) {
+            throw new AssertionError(text, e);
         }
     }
 
@@ -166,7 +166,7 @@ final class Trio implements AutoCloseable {
             managers += one.path("rgmanager").asBoolean() ? 1 : 0;
         }
         for (JsonNode one : seen.path("services")) {
-            if (one.path("state").asText().endsWith("ing") && one.path("stateNumber").asInt() != 0) {
+            if (one.path("state").asString().endsWith("ing") && one.path("stateNumber").asInt() != 0) {
                 return false;
             }
         }
@@ -191,7 +191,7 @@ final class Trio implements AutoCloseable {
     /** Whether parts of a service that are not critical are out of it. */
     boolean partial(String service) {
         for (JsonNode one : seen(1, 2, 3).path("services")) {
-            if (one.path("name").asText().equals(service)) {
+            if (one.path("name").asString().equals(service)) {
                 return one.path("partial").asBoolean();
             }
         }

@@ -2,7 +2,6 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.Polling;
+import tools.jackson.databind.JsonNode;
 
 /** {@code quorate check --if-down}, and what the cluster then does. */
 interface WhatIfCases extends Cases {
@@ -39,16 +39,16 @@ interface WhatIfCases extends Cases {
                 "--reuid=65534", "--regid=65534", "--clear-groups", "quorate", "check", "-t", "10", "--if-down",
                 "amcluster2", "--json").out()).as("of the applied draft, without root").isEqualTo(ofDraft.out()));
         var predicted = new TreeMap<String, List<String>>();
-        Trio.json(ofDraft.out()).path("services").forEach(one -> predicted.put(one.path("service").asText(),
-                one.path("to").valueStream().map(JsonNode::asText).toList()));
+        Trio.json(ofDraft.out()).path("services").forEach(one -> predicted.put(one.path("service").asString(),
+                one.path("to").valueStream().map(JsonNode::asString).toList()));
         assertThat(predicted).containsEntry("service:db", List.of()).containsEntry("service:app", List.of())
                 .containsEntry("service:parts", List.of("amcluster3"));
 
         trio().blade(2).powerOff();
         Awaitility.await().atMost(Duration.ofSeconds(90)).during(Duration.ofSeconds(1)).untilAsserted(() ->
                 assertThat(trio().seen(1).path("services")).hasSize(predicted.size()).allSatisfy(one -> {
-                    var nodes = predicted.get(one.path("name").asText());
-                    assertThat(one.path("owner").path("name").asText("")).as(one.toString())
+                    var nodes = predicted.get(one.path("name").asString());
+                    assertThat(one.path("owner").path("name").asString("")).as(one.toString())
                             .isIn(nodes.isEmpty() ? List.of("") : nodes);
                 }));
         assertThat(trio().at(3, "quorate", "history").out()).containsSubsequence("order to move db to amcluster2",
@@ -61,9 +61,9 @@ interface WhatIfCases extends Cases {
 
         var why = Trio.json(trio().at(1, "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "quorate",
                 "node", "why", "amcluster2", "--json").text());
-        assertThat(why.path("cause").asText()).as(why.toString()).isEqualTo("power-lost");
-        assertThat(why.path("evidence").findValuesAsText("trace")).as("its own record").contains("record-ended");
-        assertThat(why.path("outages").findValuesAsText("service")).contains("service:parts");
+        assertThat(why.path("cause").asString()).as(why.toString()).isEqualTo("power-lost");
+        assertThat(why.path("evidence").findValuesAsString("trace")).as("its own record").contains("record-ended");
+        assertThat(why.path("outages").findValuesAsString("service")).contains("service:parts");
     }
 
     @Test

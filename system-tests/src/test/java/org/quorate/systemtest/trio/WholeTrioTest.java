@@ -2,8 +2,8 @@ package org.quorate.systemtest.trio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -20,7 +20,7 @@ class WholeTrioTest extends TrioTest implements VmCases, SafetyCases, FailedStar
     @Test
     @Order(14)
     void whatClustatSaysInJsonKeepsToItsSchema() throws IOException {
-        var schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        var schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Files.readString(Build.HOME.resolve("docs/clustat.schema.json")));
         for (int node : List.of(1, 2, 3)) {
             for (String service : List.of("web", "db", "alone", "vm:guest")) {

@@ -1,16 +1,16 @@
 package org.quorate.tools.cli;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** JSON of maps, lists, texts, numbers and truths; an object's fields keep their order. */
 public final class JsonText {
@@ -28,17 +28,20 @@ public final class JsonText {
     /** The text of a value, on lines of their own, with a newline at the end. */
     public static String of(Object value) {
         var text = new StringWriter();
-        var lines = new DefaultIndenter("  ", "\n");
-        try (var out = new JsonFactory().createGenerator(text)) {
-            out.setPrettyPrinter(new DefaultPrettyPrinter().withObjectIndenter(lines).withArrayIndenter(lines));
+        var layout = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                var lines = new DefaultIndenter("  ", "\n");
+                return new DefaultPrettyPrinter().withObjectIndenter(lines).withArrayIndenter(lines);
+            }
+        };
+        try (var out = new JsonFactory().createGenerator(layout, text)) {
             write(value, out);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return text + "\n";
     }
 
-    private static void write(Object value, JsonGenerator out) throws IOException {
+    private static void write(Object value, JsonGenerator out) {
         // Not a pattern switch, which generates a class in each run.
         if (value == null) {
             out.writeNull();
@@ -57,7 +60,7 @@ public final class JsonText {
         } else if (value instanceof Map<?, ?> object) {
             out.writeStartObject();
             for (var field : object.entrySet()) {
-                out.writeFieldName((String) field.getKey());
+                out.writeName((String) field.getKey());
                 write(field.getValue(), out);
             }
             out.writeEndObject();

@@ -1,7 +1,5 @@
 package org.quorate.tools.admin.check;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -34,6 +32,9 @@ import org.quorate.wire.internal.Proof;
 import org.quorate.wire.server.StatusSocket;
 import org.quorate.wording.Prose;
 import org.quorate.wording.Wording;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** The judgement of this node's view, as text and as JSON. */
 public record HealthReport(ClusterStatus status, Health health, long nowMs) {
@@ -210,30 +211,30 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
     }
 
     /** Streamed, because binding would double the time that the command takes. */
-    public String json() throws IOException {
+    public String json() {
         var text = new StringWriter();
-        try (var out = new JsonFactory().createGenerator(text)) {
+        try (var out = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
             out.writeStartObject();
-            out.writeStringField("name", status.cluster());
-            out.writeStringField("verdict", health.verdict());
-            out.writeNumberField("atMs", nowMs);
-            out.writeArrayFieldStart("problems");
+            out.writeStringProperty("name", status.cluster());
+            out.writeStringProperty("verdict", health.verdict());
+            out.writeNumberProperty("atMs", nowMs);
+            out.writeArrayPropertyStart("problems");
             for (var problem : health.problems()) {
                 write(out, problem);
             }
             out.writeEndArray();
-            out.writeNumberField("fenceTestedMs", status.evidence().fenceTestedMs());
-            out.writeArrayFieldStart("proofs");
+            out.writeNumberProperty("fenceTestedMs", status.evidence().fenceTestedMs());
+            out.writeArrayPropertyStart("proofs");
             for (var proof : status.evidence().proofs()) {
                 out.writeStartObject();
-                out.writeStringField("kind", proof.kind());
-                out.writeStringField("subject", proof.subject());
-                out.writeStringField("node", proof.node());
-                out.writeNumberField("atMs", proof.atMs());
+                out.writeStringProperty("kind", proof.kind());
+                out.writeStringProperty("subject", proof.subject());
+                out.writeStringProperty("node", proof.node());
+                out.writeNumberProperty("atMs", proof.atMs());
                 out.writeEndObject();
             }
             out.writeEndArray();
-            out.writeArrayFieldStart("instances");
+            out.writeArrayPropertyStart("instances");
             for (var instance : status.instances()) {
                 write(out, instance);
             }
@@ -243,38 +244,38 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         return text.toString();
     }
 
-    private static void write(JsonGenerator out, HealthProblem problem) throws IOException {
+    private static void write(JsonGenerator out, HealthProblem problem) {
         out.writeStartObject();
-        out.writeStringField("kind", problem.kind());
-        out.writeStringField("severity", problem.severity());
-        out.writeStringField("subject", problem.subject());
-        out.writeFieldName("names");
+        out.writeStringProperty("kind", problem.kind());
+        out.writeStringProperty("severity", problem.severity());
+        out.writeStringProperty("subject", problem.subject());
+        out.writeName("names");
         out.writeArray(problem.names().toArray(String[]::new), 0, problem.names().size());
-        out.writeStringField("title", problem.title());
-        out.writeStringField("cause", problem.cause());
-        out.writeStringField("remedy", problem.remedy());
-        out.writeNumberField("sinceMs", problem.sinceMs());
-        out.writeStringField("seenBy", problem.seenBy());
-        out.writeStringField("advice", problem.advice());
-        out.writeFieldName("related");
+        out.writeStringProperty("title", problem.title());
+        out.writeStringProperty("cause", problem.cause());
+        out.writeStringProperty("remedy", problem.remedy());
+        out.writeNumberProperty("sinceMs", problem.sinceMs());
+        out.writeStringProperty("seenBy", problem.seenBy());
+        out.writeStringProperty("advice", problem.advice());
+        out.writeName("related");
         out.writeArray(problem.related().toArray(String[]::new), 0, problem.related().size());
-        out.writeNumberField("acceptedUntilMs", problem.acceptedUntilMs());
-        out.writeStringField("acceptedReason", problem.acceptedReason());
-        out.writeFieldName("command");
+        out.writeNumberProperty("acceptedUntilMs", problem.acceptedUntilMs());
+        out.writeStringProperty("acceptedReason", problem.acceptedReason());
+        out.writeName("command");
         out.writeArray(problem.command().toArray(String[]::new), 0, problem.command().size());
         out.writeEndObject();
     }
 
-    private static void write(JsonGenerator out, ClusterStatus.Instance instance) throws IOException {
+    private static void write(JsonGenerator out, ClusterStatus.Instance instance) {
         out.writeStartObject();
-        out.writeStringField("service", instance.service());
-        out.writeStringField("node", instance.node());
-        out.writeStringField("state", instance.state());
-        out.writeStringField("score", instance.score());
-        out.writeStringField("note", instance.note());
-        out.writeStringField("role", instance.role());
-        out.writeBooleanField("canTakeOver", instance.canTakeOver());
-        out.writeNumberField("lagBytes", instance.lagBytes());
+        out.writeStringProperty("service", instance.service());
+        out.writeStringProperty("node", instance.node());
+        out.writeStringProperty("state", instance.state());
+        out.writeStringProperty("score", instance.score());
+        out.writeStringProperty("note", instance.note());
+        out.writeStringProperty("role", instance.role());
+        out.writeBooleanProperty("canTakeOver", instance.canTakeOver());
+        out.writeNumberProperty("lagBytes", instance.lagBytes());
         out.writeEndObject();
     }
 }

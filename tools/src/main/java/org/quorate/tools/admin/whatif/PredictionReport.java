@@ -2,9 +2,6 @@ package org.quorate.tools.admin.whatif;
 
 import static org.quorate.api.rgmanager.ServiceState.DISABLED;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +14,10 @@ import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Prediction;
 import org.quorate.whatif.Remark;
 import org.quorate.wire.Cbor;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 /** A prediction, as text and as JSON. */
 public record PredictionReport(Prediction prediction) {
@@ -29,7 +30,7 @@ public record PredictionReport(Prediction prediction) {
     }
 
     /** The output if there is no prediction. */
-    static String failure(String why, boolean json) throws IOException {
+    static String failure(String why, boolean json) {
         String line = why.lines().findFirst().orElse("");
         return json ? jsonOf(new Failure("unknown", line)) : forNagios("UNKNOWN: " + line);
     }
@@ -121,15 +122,15 @@ public record PredictionReport(Prediction prediction) {
     }
 
     /** The prediction, as in the HTTP API. */
-    String json() throws IOException {
+    String json() {
         return jsonOf(prediction);
     }
 
     /** By way of the wire format, since commands have no data binding. */
-    private static String jsonOf(Record value) throws IOException {
+    private static String jsonOf(Record value) {
         var text = new StringWriter();
-        try (var in = new CBORFactory().createParser(Cbor.write(value));
-                var out = new JsonFactory().createGenerator(text)) {
+        try (var in = new CBORFactory().createParser(ObjectReadContext.empty(), Cbor.write(value));
+                var out = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
             in.nextToken();
             out.copyCurrentStructure(in);
         }

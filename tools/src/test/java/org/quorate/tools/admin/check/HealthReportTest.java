@@ -2,7 +2,6 @@ package org.quorate.tools.admin.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,6 +27,7 @@ import org.quorate.health.Survey;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.Quorate;
 import org.quorate.tools.cli.Display;
+import tools.jackson.databind.ObjectMapper;
 
 class HealthReportTest {
     @TempDir
@@ -64,7 +64,7 @@ class HealthReportTest {
     void printsProblemsAsTheApiDoes() throws IOException {
         var mapper = new ObjectMapper();
         var json = mapper.readTree(report("warning").json());
-        assertThat(json.get("verdict").asText()).isEqualTo("warning");
+        assertThat(json.get("verdict").asString()).isEqualTo("warning");
         assertThat(mapper.treeToValue(json.get("problems"), HealthProblem[].class))
                 .containsExactlyElementsOf(report("warning").health().problems());
     }
