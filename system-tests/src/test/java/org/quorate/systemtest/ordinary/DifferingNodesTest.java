@@ -147,25 +147,25 @@ class DifferingNodesTest extends OnDifferingNodes {
     @Test
     @Order(2)
     void servicesKeepTheirDisksWhenTheNamesAreSwapped(@TempDir Path folder) throws Exception {
-        try (var shop = LoopDevice.create(folder.resolve("shop")); var mail = LoopDevice.create(folder.resolve("mail"));
+        try (var till = LoopDevice.create(folder.resolve("till")); var mail = LoopDevice.create(folder.resolve("mail"));
                 var spare = LoopDevice.create(folder.resolve("spare"))) {
             String links = "ln -sfn %s /etc/sdx; ln -sfn %s /etc/sdy";
-            List.of(shop, mail, spare).forEach(disk -> Upkeep.sh(node(1), "mkfs.ext4 -q " + disk.path()));
-            cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(shop.path(), mail.path())));
+            List.of(till, mail, spare).forEach(disk -> Upkeep.sh(node(1), "mkfs.ext4 -q " + disk.path()));
+            cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(till.path(), mail.path())));
             try {
                 configure("""
-                        <service name='shop' domain='pair'><fs name='shop' device='/etc/sdx' mountpoint='/run/shop'/>
+                        <service name='till' domain='pair'><fs name='till' device='/etc/sdx' mountpoint='/run/till'/>
                         </service><service name='mail' domain='pair'>
                         <fs name='mail' device='/etc/sdy' mountpoint='/run/mail'/></service>""");
-                Upkeep.sh(node(2), links.formatted(mail.path(), shop.path()));
+                Upkeep.sh(node(2), links.formatted(mail.path(), till.path()));
 
                 exits(0, "quorate service move mail node2");
-                assertThat(NodeFiles.mountPoints(node(2), shop.path())).isEmpty();
+                assertThat(NodeFiles.mountPoints(node(2), till.path())).isEmpty();
                 assertThat(NodeFiles.mountPoints(node(2), mail.path())).containsExactly("/run/mail");
                 assertThat(run("quorate check --now -t 20").out()).doesNotContain("unmount");
 
                 exits(0, "quorate service stop mail");
-                cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(shop.path(), spare.path())));
+                cluster.nodes().forEach(node -> Upkeep.sh(node, links.formatted(till.path(), spare.path())));
                 exits(0, "quorate service accept-disk mail && quorate service start mail node2");
                 assertThat(NodeFiles.mountPoints(node(2), spare.path())).containsExactly("/run/mail");
             } finally {
