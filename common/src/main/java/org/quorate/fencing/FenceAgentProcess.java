@@ -59,6 +59,12 @@ public final class FenceAgentProcess {
             return printed("Success: Powered OFF");
         }
 
+        /** Whether the hypervisor has no such machine, in the words of fence_virsh and fence_vbox. */
+        boolean foundNoMachine() {
+            return !success() && new String(output, StandardCharsets.UTF_8)
+                    .contains("You have to enter existing name/UUID of virtual machine");
+        }
+
         /** Whether a reboot has left the node off. fence-agents call that a success, since the node is fenced. */
         boolean missedPowerOn() {
             return new String(output, StandardCharsets.UTF_8).contains("Timed out waiting to power ON");

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.KernelLocking;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.PacemakerRedirect;
@@ -18,7 +17,7 @@ import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Problems;
 
-/** Warnings about fence methods that would hit the wrong node, would not work, or would not be final. */
+/** Warnings about fence methods that would hit the wrong node, or would not work. */
 public final class FenceFindings {
     /** Their metadata requires a plug, but they work without one. */
     private static final Set<String> PLUG_IS_OPTIONAL = Set.of("fence_amt", "fence_amt_ws", "fence_drac5",
@@ -59,23 +58,6 @@ public final class FenceFindings {
         }
         return Problems.inOrder(
                 Stream.concat(PacemakerRedirect.warning(config.root()).stream(), problems.inOrder().stream()));
-    }
-
-    /** One warning for each fencedevice in use whose agent calls a suspended machine off. */
-    public static List<Problem> advice(ClusterConfig config) {
-        var problems = new Problems();
-        var devices = new HashSet<String>();
-        String harm = KernelLocking.of(config).wanted()
-                ? ", which reports a suspended machine as off, so it would destroy GFS2 or shared LVM if it resumes"
-                : ", which reports a suspended machine as off, so its services could run twice if it resumes";
-        for (var use : uses(config)) {
-            if (use.device().callsSuspendedOff() && devices.add(use.device().name())) {
-                problems.warning(use.element(), "fence-suspended",
-                        use.subject() + " uses " + use.device().agentName() + harm,
-                        "do not suspend cluster nodes, and never resume one that was fenced");
-            }
-        }
-        return problems.inOrder();
     }
 
     /** Each plug once, even if a method names it for off and for on. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.Setting;
 import org.quorate.event.ClusterEvent;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * <p>Several devices may be the node's redundant power supplies: all are switched off before the first is switched on
  * again, or the node would never lose power.
  *
- * <p>A device that calls the node off before it was switched is never told to switch it on; see {@link Switching}.
+ * <p>A node that a device calls off before it was switched stays off; see {@link Switching}. Where the node may be
+ * suspended, its {@link SavedMemory} is discarded.
  */
 public final class MethodRun {
     private static final Logger LOG = LoggerFactory.getLogger(MethodRun.class);
@@ -54,6 +56,9 @@ public final class MethodRun {
     private final SwitchingClock clock = new SwitchingClock();
     private final List<Margin> times = new ArrayList<>();
     private boolean onlyIfOff;
+    private boolean keepsMemory;
+    /** The node's plugs at the hypervisors of its other methods. */
+    private List<FenceDevice> elsewhere = List.of();
     /** What the devices have said before this run switched them. */
     private ClusterEvent.Power foundPower = ClusterEvent.Power.UNKNOWN;
     private final long beganNanos = System.nanoTime();
@@ -81,11 +86,14 @@ public final class MethodRun {
      *
      * @param success whether the node is off
      * @param leftOff whether the method would have switched it on again, had it not been off already
-     * @param why     one line about a failure; after a success, about a failure to switch the node on, or empty
+     * @param why     one line about a failure; after a success, about a node that is not switched on, or empty
      */
     public record Outcome(boolean success, boolean leftOff, String why) {
         private static final String LEFT_OFF = "was off already and is not switched on, because it may only be"
                 + " suspended; switch it on once it is sure to boot afresh and to reach all members";
+
+        private static final String DISCARDED = "was off already, and stays off until you switch it on. It was started"
+                + " for a moment, so that no saved memory is left to resume";
 
         private static Outcome failed(String why) {
             return new Outcome(false, false, why);
@@ -93,7 +101,7 @@ public final class MethodRun {
 
         /** Tells the administrator why a fenced node does not come back, to be read after its name. */
         public Optional<String> warning() {
-            return leftOff ? Optional.of(LEFT_OFF) : Optional.of(why).filter(line -> success && !line.isEmpty());
+            return Optional.of(leftOff && why.isEmpty() ? LEFT_OFF : why).filter(line -> success && !line.isEmpty());
         }
 
         /** For the fence domain, without passwords. */
@@ -121,6 +129,20 @@ public final class MethodRun {
     /** From now on it fails unless all devices say "off" first, so that it cannot hit a running node. */
     public MethodRun onlyIfOff() {
         onlyIfOff = true;
+        return this;
+    }
+
+    /** From now on it starts no machine that runs on the hypervisor of another of these methods, the node's. */
+    public MethodRun among(List<FenceMethod> methods) {
+        var own = devices.stream().map(FenceDevice::plug).toList();
+        elsewhere = methods.stream().flatMap(method -> method.devices().stream()).map(FenceDevice::plug)
+                .filter(plug -> plug.callsSuspendedOff() && !own.contains(plug)).distinct().toList();
+        return this;
+    }
+
+    /** From now on it never resumes a suspended machine, whose services may run elsewhere already. */
+    public MethodRun keepingMemory() {
+        keepsMemory = true;
         return this;
     }
 
@@ -235,6 +257,7 @@ public final class MethodRun {
         rebooting = hold ? List.of() : ordered;
         var later = new ArrayList<Step>();
         var stillOff = new ArrayList<String>();
+        var cuts = new LinkedHashMap<Step, FenceAgentProcess.End>();
         for (var step : steps(later, hold)) {
             var device = devices.get(step.device());
             var end = call(step);
@@ -242,6 +265,7 @@ public final class MethodRun {
                 noteSwitchedOff(switchedOff);
                 return Outcome.failed(device.agent() + ": " + end.why());
             }
+            cuts.put(step, end);
             clock.cut(input(step), metadataOf(device), step.action().isEmpty() && actionOf(device).equals("reboot"),
                     found.getOrDefault(device.plug(), State.UNASKED), end);
             if (end.missedPowerOn()) {
@@ -256,10 +280,51 @@ public final class MethodRun {
                 switchedOff.add(device.plug());
             }
         }
+        var suspended = maybeSuspended(cuts);
+        if (keepsMemory) {
+            suspended.forEach(step -> before.replace(devices.get(step.device()).plug(), State.OFF));
+            suspended = List.of();
+        }
+        var failure = suspended.isEmpty() ? Optional.<String>empty() : discardMemory(suspended);
+        if (failure.isPresent()) {
+            return Outcome.failed(failure.get());
+        }
         if (!hold) {
             switchOnAgain(later, stillOff);
         }
-        return new Outcome(true, before.containsValue(State.OFF), stillOff.stream().findFirst().orElse(""));
+        boolean leftOff = before.containsValue(State.OFF);
+        return new Outcome(true, leftOff, stillOff.stream().findFirst()
+                .orElse(leftOff && !suspended.isEmpty() ? Outcome.DISCARDED : ""));
+    }
+
+    /** The calls of {@code off} that may have left memory. A machine that ran on one hypervisor is saved on none. */
+    private List<Step> maybeSuspended(Map<Step, FenceAgentProcess.End> cuts) {
+        boolean cutRunning = cuts.entrySet().stream().filter(cut -> cut.getValue().cutThePower())
+                .anyMatch(cut -> devices.get(cut.getKey().device()).callsSuspendedOff());
+        return cuts.keySet().stream().filter(step -> {
+            var device = devices.get(step.device());
+            return step.action().orElse(actionOf(device)).equals("off")
+                    && Switching.leavesMemory(device.callsSuspendedOff(), cutRunning);
+        }).toList();
+    }
+
+    /** Returns the reason of a failure. */
+    private Optional<String> discardMemory(List<Step> steps) throws InterruptedException {
+        readMetadata(elsewhere);
+        for (var plug : elsewhere) {
+            // A second copy of the machine would write to the system disk of the first.
+            if (query(plug, pace.queryLimit()) == State.ON) {
+                return Optional.of("the machine is off here, but device " + plug.name() + " says that it runs");
+            }
+        }
+        for (var step : steps) {
+            var failure = SavedMemory.discard(devices.get(step.device()),
+                    (device, action) -> call(new Step(step.device(), Optional.of(action)), device));
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Fills {@link #before}, and returns the state of each plug that a decision of this run rests on. */
@@ -299,7 +364,8 @@ public final class MethodRun {
 
     private Switching switching(FenceDevice device) {
         var agent = metadataOf(device);
-        boolean whole = devices.size() == 1 || agent.isKnown() && !agent.canSwitch();
+        // The agent's own reboot would resume a machine that has been suspended since the query.
+        boolean whole = devices.size() == 1 && !device.callsSuspendedOff() || agent.isKnown() && !agent.canSwitch();
         return Switching.of(before.get(device.plug()), whole && actionOf(device).equals("reboot"));
     }
 
@@ -370,7 +436,11 @@ public final class MethodRun {
     }
 
     private void readMetadata() throws InterruptedException {
-        for (var agent : devices.stream().map(FenceDevice::agent).distinct().toList()) {
+        readMetadata(devices);
+    }
+
+    private void readMetadata(List<FenceDevice> of) throws InterruptedException {
+        for (var agent : of.stream().map(FenceDevice::agent).distinct().toList()) {
             var program = catalogue.find(agent);
             try {
                 if (program.isPresent()) {
@@ -392,7 +462,10 @@ public final class MethodRun {
     }
 
     private FenceAgentProcess.End call(Step step) throws InterruptedException {
-        var device = devices.get(step.device());
+        return call(step, devices.get(step.device()));
+    }
+
+    private FenceAgentProcess.End call(Step step, FenceDevice device) throws InterruptedException {
         if (device.needsPacemaker()) {
             return refuse(step, Optional.empty(), Result.AGENT, PacemakerRedirect.REFUSAL);
         }
@@ -400,7 +473,7 @@ public final class MethodRun {
         if (program.isEmpty()) {
             return refuse(step, Optional.empty(), Result.FORK, "not found in " + catalogue.places());
         }
-        var input = input(step);
+        var input = AgentInput.of(device, victim, step.action(), metadataOf(device));
         var needed = Optional.ofNullable(unanswered.get(device.agent()))
                 .flatMap(why -> needForMetadata(device, input).map(need -> why + ", so " + need));
         if (needed.isPresent()) {

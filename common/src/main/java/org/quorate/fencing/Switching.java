@@ -28,4 +28,15 @@ public enum Switching {
             case OFF -> OFF_ONLY;
         };
     }
+
+    /**
+     * Whether a machine may still have its memory after a successful {@code off}; see {@link SavedMemory}.
+     *
+     * @param callsSuspendedOff whether the agent is known to call a suspended machine off
+     * @param cutRunning        whether that very {@code off} found the machine running. An earlier "on" proves nothing:
+     *                          libvirt says so while it saves a machine
+     */
+    public static boolean leavesMemory(boolean callsSuspendedOff, boolean cutRunning) {
+        return callsSuspendedOff && !cutRunning;
+    }
 }

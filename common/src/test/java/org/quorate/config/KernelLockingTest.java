@@ -10,7 +10,6 @@ import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.validation.KernelRules;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
-import org.quorate.fencing.FenceFindings;
 
 /** When a cluster gets the kernel's lock manager, and what the validator says of it. */
 class KernelLockingTest {
@@ -89,12 +88,6 @@ class KernelLockingTest {
         assertThat(KernelRules.dangers(config("c", "POWER", ""), secondLink, true)).as("in a later update").hasSize(1);
         assertThat(KernelRules.dangers(secondLink, secondLink, true)).as("once it was forced").isEmpty();
         assertThat(KernelRules.dangers(config("c", "POWER", ""), secondLink, false)).isEmpty();
-    }
-
-    @Test
-    void theWarningAboutSuspendedMachinesNamesTheFileSystem() {
-        assertThat(FenceFindings.advice(config("c", "POWER", GFS2))).singleElement().asString()
-                .contains("destroy GFS2");
     }
 
     /** The configuration with which the daemons start. */

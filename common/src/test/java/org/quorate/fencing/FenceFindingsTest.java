@@ -110,12 +110,6 @@ class FenceFindingsTest {
     }
 
     @Test
-    void warnsOfAgentsThatCallASuspendedMachineOff() {
-        assertThat(FenceFindings.advice(config("vmware_rest; ip=a; plug=1", "apc; ip=b; plug=1"))).map(Problem::code)
-                .containsExactly("fence-suspended");
-    }
-
-    @Test
     void runsNoOtherProgramThatAFileNames(@TempDir Path folder) throws IOException {
         var other = Files.writeString(folder.resolve("other"), "#!/bin/sh\ntouch " + folder.resolve("ran") + "\n");
         Files.setPosixFilePermissions(other, PosixFilePermissions.fromString("rwx------"));

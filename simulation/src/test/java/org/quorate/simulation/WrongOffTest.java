@@ -60,6 +60,17 @@ class WrongOffTest {
     }
 
     @Test
+    void aSavedMachineLosesItsMemoryBeforeItCountsAsFenced() {
+        var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(60), site -> {
+            site.strike(SETTLED, () -> site.fences().save(ONE));
+            site.strike(SETTLED.plusSeconds(50), () -> site.fences().restore(ONE));
+        });
+        assertThat(String.join("\n", lines))
+                .containsSubsequence("node1 is resumed", "of node1 is cut by", "fence node1 success")
+                .containsOnlyOnce("node1 is resumed");
+    }
+
+    @Test
     void aSuspendedNodeIsFencedAndNotResumed() {
         // Some simulated devices never switch on again, so one seed would prove nothing.
         for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 5; seed++) {

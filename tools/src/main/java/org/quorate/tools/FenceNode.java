@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Victim;
 import org.quorate.cli.CommandLine;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
@@ -170,7 +172,7 @@ public final class FenceNode {
             }
             long began = epoch(cman);
             var hits = new ArrayList<FenceAction.Hit>();
-            var result = action.fence(paths, methods, hits::add);
+            var result = action.fence(paths, methods, isMemberOrVictim(cman, action.node()), hits::add);
             if (!claim.end(result == FenceAction.Result.SUCCESS) && result == FenceAction.Result.SUCCESS) {
                 report(cman, action.node(), began);
             }
@@ -217,6 +219,17 @@ public final class FenceNode {
         }
         var id = new NodeId(node.id());
         return present.isVictim(id) || present.has(id) ? Optional.empty() : Optional.of(id);
+    }
+
+    /** The services of any other node have been given away. */
+    private static boolean isMemberOrVictim(Optional<Cman> cman, NodeConfig node) {
+        try {
+            var present = cman.isPresent() ? cman.get().status().present() : Epoch.NONE;
+            return Stream.concat(present.names().stream(), present.victims().stream().map(Victim::name))
+                    .anyMatch(name -> name.name().equals(node.name()));
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     private static long epoch(Optional<Cman> cman) {

@@ -84,7 +84,7 @@ public final class MethodRuns implements Closeable {
             return;
         }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result))
-                .at(Paces.of(methods, what.level(), what.round(), tested));
+                .among(methods).at(Paces.of(methods, what.level(), what.round(), tested));
         if (what.ifOff()) {
             run.onlyIfOff();
         }

@@ -79,7 +79,7 @@ final class SilentMembers {
         }
     }
 
-    /** A machine that may only be suspended gets the whole token timeout: fencing would not keep it from resuming. */
+    /** A machine that may only be suspended gets the whole token timeout: a short suspension is no failure. */
     private boolean isWorthAsking(FencePolicy policy, NodeName node) {
         return confirmed.has(policy, node) && policy.node(node).filter(FencePolicy.Node::offWhenSuspended).isEmpty();
     }

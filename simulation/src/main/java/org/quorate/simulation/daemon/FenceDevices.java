@@ -48,6 +48,8 @@ public final class FenceDevices {
     private final SortedMap<NodeId, List<Integer>> denying = new TreeMap<>();
     /** The boot in which each machine was last suspended. It has that memory until it boots again. */
     private final SortedMap<NodeId, Integer> suspendedIn = new TreeMap<>();
+    /** The virtual machines, each with the boot that its hypervisor holds saved; 0 for none. */
+    private final SortedMap<NodeId, Integer> savedIn = new TreeMap<>();
     private Duration late = Duration.ZERO;
     private int failurePermille;
     private boolean lying;
@@ -122,6 +124,30 @@ public final class FenceDevices {
         world.machine(node).powerOff();
     }
 
+    /**
+     * A hypervisor saves a running machine, and is its fence device from now on. The machine stands still with all that
+     * it holds. The device says "off", its "off" does nothing, and its "on" resumes the machine.
+     */
+    public void save(NodeId node) {
+        if (!isSaved(node)) {
+            savedIn.put(node, world.machine(node).boots());
+            world.machine(node).pause();
+        }
+    }
+
+    /** Resumes a machine, if its saved memory still exists. */
+    public void restore(NodeId node) {
+        if (isSaved(node)) {
+            savedIn.put(node, 0);
+            world.trace().say("power", world.machine(node) + " is resumed");
+            world.machine(node).resume();
+        }
+    }
+
+    private boolean isSaved(NodeId node) {
+        return world.machine(node).isOn() && savedIn.getOrDefault(node, 0) == world.machine(node).boots();
+    }
+
     private boolean denies(NodeId node, int level) {
         return denying.getOrDefault(node, List.of()).contains(level);
     }
@@ -165,7 +191,7 @@ public final class FenceDevices {
             end(agent, by, NO_ANSWER, () -> result.accept(failure("the fence device does not answer")));
         } else if (denies(victim, order.level())) {
             end(agent, by, login.multipliedBy(2), () -> result.accept(failure("the fence device does not know it")));
-        } else if (order.ifOff() && world.machine(victim).isOn()) {
+        } else if (order.ifOff() && world.machine(victim).isOn() && !isSaved(victim)) {
             end(agent, by, login, () -> result.accept(failure("the fence device says that it is on")));
         } else {
             switchOff(agent, by, order, result);
@@ -193,13 +219,8 @@ public final class FenceDevices {
         var cutRunning = new AtomicBoolean();
         int bootOfSender = by.machine().boots();
         Runnable cut = () -> {
-            boolean wasOn = target.isOn();
+            boolean wasOn = cutPower(target, by.machine(), bootOfSender);
             cutRunning.set(wasOn);
-            if (wasOn) {
-                world.trace().say("power", "of " + target + " is cut by " + by.machine());
-                world.happened(new WorldEvent.PowerCut(target.id(), target.boots(), by.machine().id(), bootOfSender));
-                target.powerOff();
-            }
             if (returns && agent.isAlive()
                     && Switching.of(wasOn ? State.ON : State.OFF, order.devices() <= 1) != Switching.OFF_ONLY) {
                 int boot = target.boots();
@@ -214,8 +235,39 @@ public final class FenceDevices {
                 world.time().after(switching, cut);
             });
         }
-        end(agent, by, orderAfter.plus(switching).plus(login),
-                () -> result.accept(new Result(!fails, cutRunning.get(), fails ? "agent failed" : "agent succeeded")));
+        agent.at(world.time().now().plus(orderAfter).plus(switching).plus(login), () -> {
+            if (!fails && !lying && Switching.leavesMemory(savedIn.containsKey(target.id()), cutRunning.get())) {
+                discardMemory(agent, by, target, result);
+            } else {
+                finish(agent, by, () -> result.accept(
+                        new Result(!fails, cutRunning.get(), fails ? "agent failed" : "agent succeeded")));
+            }
+        });
+    }
+
+    /** Returns whether the machine ran. */
+    private boolean cutPower(Machine target, Machine by, int bootOfSender) {
+        if (!target.isOn() || isSaved(target.id())) {
+            return false;
+        }
+        world.trace().say("power", "of " + target + " is cut by " + by);
+        world.happened(new WorldEvent.PowerCut(target.id(), target.boots(), by.id(), bootOfSender));
+        target.powerOff();
+        return true;
+    }
+
+    /** Runs "on" and then "off". The machine runs in between, and goes on if the agents end early. */
+    private void discardMemory(SimulatedProcess agent, SimulatedProcess by, Machine target, Consumer<Result> result) {
+        var login = login(target.id());
+        agent.at(world.time().now().plus(login), () -> {
+            restore(target.id());
+            target.powerOn();
+            agent.at(world.time().now().plus(login.multipliedBy(2)), () -> {
+                boolean ran = cutPower(target, by.machine(), by.machine().boots());
+                end(agent, by, login, () -> result.accept(ran ? new Result(true, false, "agent succeeded")
+                        : failure("it was off again by itself")));
+            });
+        });
     }
 
     /** Runs the agent that switches on a machine which has been held off since this boot ended. */
@@ -261,13 +313,15 @@ public final class FenceDevices {
     }
 
     private Power power(NodeId node) {
-        return world.machine(node).isOn() && !denies(node, 1) ? Power.ON : Power.OFF;
+        return world.machine(node).isOn() && !isSaved(node) && !denies(node, 1) ? Power.ON : Power.OFF;
     }
 
     private void end(SimulatedProcess agent, SimulatedProcess by, Duration after, Runnable then) {
-        agent.at(world.time().now().plus(after), () -> {
-            agent.end();
-            by.at(world.time().now(), then);
-        });
+        agent.at(world.time().now().plus(after), () -> finish(agent, by, then));
+    }
+
+    private void finish(SimulatedProcess agent, SimulatedProcess by, Runnable then) {
+        agent.end();
+        by.at(world.time().now(), then);
     }
 }

@@ -39,13 +39,23 @@ public final class FenceDeviceFaults {
         });
     }
 
-    /** A machine is suspended, and later discarded and started afresh by a person. */
+    /**
+     * A hypervisor saves a machine, and a person resumes it later. Or a machine sleeps behind a board, and a person
+     * starts it afresh.
+     */
     public static Fault suspensions() {
         return new Fault("suspension", Duration.ofSeconds(70), scene -> scene.nodeThatIsOn().ifPresent(node -> {
-            scene.say(node.machine() + " is suspended");
-            scene.site().fences().suspend(node.machine().id());
-            scene.undoAfter(scene.chance().between(Duration.ofSeconds(5), Duration.ofSeconds(30)),
-                    node.machine()::powerOn);
+            var id = node.machine().id();
+            var lasting = scene.chance().between(Duration.ofSeconds(5), Duration.ofSeconds(30));
+            if (scene.chance().permille(600)) {
+                scene.say(node.machine() + " is saved for " + lasting.toMillis() + " ms");
+                scene.site().fences().save(id);
+                scene.undoAfter(lasting, () -> scene.site().fences().restore(id));
+            } else {
+                scene.say(node.machine() + " is suspended");
+                scene.site().fences().suspend(id);
+                scene.undoAfter(lasting, node.machine()::powerOn);
+            }
         }));
     }
 }

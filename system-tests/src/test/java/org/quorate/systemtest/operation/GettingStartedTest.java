@@ -72,7 +72,8 @@ class GettingStartedTest {
         setupRefuses("-a fence_absent -o node1:plug=1 -o node2:plug=2 -o node3:plug=3", "fence_absent: not found");
         reader.follow(guide.steps("34567"));
         List<String> switched = machines.switched();
-        assertThat(switched).startsWith("blade 2 off", "blade 2 on").doesNotContain("blade 1 on");
+        // node1 has switched itself off, which its hypervisor cannot tell from a suspension.
+        assertThat(switched).startsWith("blade 2 off", "blade 2 on").endsWith("blade 1 on", "blade 1 off");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
 
         var tasks = Page.of("administration.md");

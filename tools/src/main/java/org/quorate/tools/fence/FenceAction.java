@@ -84,13 +84,26 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
      * off already.
      */
     public Result fence(Paths paths, List<Integer> methods, Consumer<Hit> hit) throws InterruptedException {
+        return fence(paths, methods, true, hit);
+    }
+
+    /**
+     * The same for a node that may be neither a member nor a victim.
+     *
+     * @param mayResume whether a suspended machine may run for a moment, because no other node can have its services
+     */
+    public Result fence(Paths paths, List<Integer> methods, boolean mayResume, Consumer<Hit> hit)
+            throws InterruptedException {
         var recorder = EventRecorder.ofCommand(paths);
         if (!methods.isEmpty()) {
             recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", System.getProperty("user.name"), ""));
         }
         for (int method : methods) {
             var devices = node.methods().get(method).devices();
-            var run = prepare(method, devices);
+            var run = prepare(method, devices).among(node.methods());
+            if (!mayResume) {
+                run.keepingMemory();
+            }
             var outcome = watch(run, devices, () -> run.fence(new HashSet<>()));
             recorder.recordNow(run.event(method + 1, node.methods().get(method).name(), outcome, true));
             outcome.warning().ifPresent(warning -> err.println(node.name() + " " + warning));
