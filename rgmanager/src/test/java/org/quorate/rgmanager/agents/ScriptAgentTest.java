@@ -31,7 +31,7 @@ class ScriptAgentTest {
           stop   | 0               | 0       | it is stopped
           stop   | 7               | 0       | LSB's 'not running' is what was wanted
           stop   | 1               | 1       | nobody knows what still runs
-          stop   | 3               | 1       | 'not implemented' stopped nothing
+          stop   | 3               | 1       | "not implemented" stopped nothing
           status | 0               | 0       | it runs
           status | 1               | 7       | LSB: dead, a pid file is left
           status | 2               | 7       | LSB: dead, a lock file is left

@@ -74,7 +74,7 @@ class CallTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         crm_attribute -l reboot -n absent -G -q     | 105 |
         attrd_updater -n absent -Q                  | 105 |
         crm_attribute -N n9 -n a -v 1               | 105 | crm_attribute: cluster.conf has no node n9

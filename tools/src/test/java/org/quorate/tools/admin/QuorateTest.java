@@ -63,7 +63,7 @@ class QuorateTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         frobnicate                                      | frobnicate
         setup shop                                      | NODE
         setup shop a a                                  | a is given twice

@@ -27,7 +27,7 @@ class FenceTimesTest {
     }
 
     @ParameterizedTest(name = "{0} and {1} with {2}")
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', textBlock = """
         ''                                   # ''                          # ''                          # 0
         pcmk_delay_max=30s                   # pcmk_delay_max=30s          # ''                          # 30
         pcmk_delay_max=15                    # ''                          # ''                          # 15
@@ -80,7 +80,7 @@ class FenceTimesTest {
     }
 
     @ParameterizedTest(name = "{0} with {1}")
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', textBlock = """
         ''                                            # stonith-timeout=60s  # 0    # 0
         pcmk_reboot_timeout=30|pcmk_status_timeout=20 # ''                   # 0    # 0
         ''                                            # stonith-timeout=150s # 150  # 150

@@ -144,7 +144,7 @@ class FencingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', textBlock = """
             external/vcenter # HOSTLIST=n1=vm1;n2=vm2|VI_SERVER=v # n1 n2    # plugin_HOSTLIST=n1=vm1;n2=vm2
             external/libvirt # hostlist=n3:vm3,other              # n3       # plugin_hostlist=n3:vm3,other
             ibmhmc           # ipaddr=hmc|priority=2              # n1 n2 n3 # plugin_ipaddr=hmc

@@ -165,7 +165,7 @@ class LocationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', textBlock = """
             pingd lte 0  # pingd            # P g1 || P g2 || P g3
             pingd lt 1   # pingd            # P g1 || P g2 || P g3
             pingd lt 200 # pingd-at-least-2 # n=0; for host in g1 g2 g3; do P $host && n=$((n + 1)); done; test $n -ge 2

@@ -42,7 +42,7 @@ class SbdTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '§', textBlock = """
         fence_sbd    # devices=/dev/disk/by-id/scsi-1,/dev/sdc        # /dev/disk/by-id/scsi-1
         external/sbd # sbd_device=/dev/sdb;/dev/sdc|pcmk_delay_max=30 # /dev/sdb
         external/sbd # ''                                             # DEVICE
