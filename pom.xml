@@ -62,6 +62,8 @@
     <quorate.coverage.agent/>
     <!-- For the lock benchmark only: a JGroups that still has a lock service. -->
     <jgroups.locking.version>5.3.13.Final</jgroups.locking.version>
+    <!-- For the module packaging only: CycloneDX needs the validator that is built on Jackson 2. -->
+    <cyclonedx.validator.version>2.0.8</cyclonedx.validator.version>
   </properties>
 
   <dependencyManagement>

@@ -18,6 +18,15 @@
     <!-- yes: also cross-builds the packages for arm64 -->
     <quorate.arm64>no</quorate.arm64>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${cyclonedx.validator.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <!-- The packages bundle all dependencies but the provided ones. -->
