@@ -2,8 +2,6 @@ package org.quorate.systemtest.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,13 +13,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Releases;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 /** Programs that were written for the last release's quorate-client.jar link and compile with today's. */
 @Tag("system")
 @Tag("api")
 class ClientLibraryTest {
     private static final String SOURCES = "client/src/main/java";
-    private static final List<Path> DEPENDENCIES = Stream.of(JsonFactory.class, CBORFactory.class)
+    /** The changelog names this break: the method took a generator of Jackson 2. */
+    private static final String ANNOUNCED = "org.quorate.wire.codec.Codecs.write(java.lang.Object,"
+            + " com.fasterxml.jackson.dataformat.cbor.CBORGenerator): METHOD_REMOVED, so programs no longer link";
+    /** Today's Jackson, and that of the releases. */
+    private static final List<Path> DEPENDENCIES = Stream.of(JsonFactory.class, CBORFactory.class,
+                    com.fasterxml.jackson.core.JsonFactory.class,
+                    com.fasterxml.jackson.dataformat.cbor.CBORFactory.class)
             .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())))
             .toList();
 
@@ -38,7 +44,7 @@ class ClientLibraryTest {
                 Keep what was there, and add a method or type beside it. A new message or field between Quorate's own
                 programs belongs in org.quorate.wire.internal: see "Add a message to a daemon" in
                 docs/dev/extending.md.""",
-                Releases.LAST, String.join("\n", breaks)).isEmpty();
+                Releases.LAST, String.join("\n", breaks)).containsExactly(ANNOUNCED);
     }
 
     @Test
