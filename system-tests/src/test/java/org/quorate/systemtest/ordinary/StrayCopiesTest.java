@@ -16,6 +16,7 @@ import org.quorate.systemtest.kit.LoopDevice;
 
 /** Work by hand and failed starts on three nodes, judged by their mounts and by the calls that their scripts get. */
 @Tag("installed")
+@Tag("nightly")
 @Tag("part-nodes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StrayCopiesTest extends OneCluster {
@@ -131,7 +132,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(2)
-    @Tag("nightly")
     void aResumeAdoptsWhatWasMovedAddedAndPromotedDuringThePause() {
         configure(service("moved", "domain='odd'")
                 + "<service name='db' instances='all'><ocf name='db' provider='test' type='Db'/><primary/></service>");
@@ -157,7 +157,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(3)
-    @Tag("nightly")
     void thePreviewOfANewServiceSaysThatItIsAdopted() {
         on(3, "/etc/running start");
 
@@ -167,7 +166,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(3)
-    @Tag("nightly")
     void aScriptThatAlwaysSucceedsOrHangsStillStarts() {
         configure(service("careless", "domain='pair'"));
         exits(0, "clusvcadm -d careless");
@@ -180,7 +178,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(4)
-    @Tag("nightly")
     void daemonsThatStartDuringAPauseStopNothing() {
         configure(service("careless", "domain='pair'"));
         exits(0, "clusvcadm -r shop -m node1 && quorate pause");
@@ -192,7 +189,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(5)
-    @Tag("nightly")
     void theVerdictCountsOnNoNodeWithAFailedStart() {
         configure(service("f", "domain='pair'"));
         on(2, "touch /run/f.broken");
@@ -205,7 +201,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(5)
-    @Tag("nightly")
     void aNewApartMovesARunningServiceOrWarns() {
         configure(service("a", "domain='second'") + service("b", "domain='second'"));
         assertThat(exits(0, "quorate service set b apart=a")).contains("apart from service:a");
@@ -222,7 +217,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(5)
-    @Tag("nightly")
     void noMoveStartsAServiceWhoseDependencyIsDisabled() {
         configure(service("c", "") + service("d", "with='c'"));
         exits(0, "clusvcadm -d c");
@@ -236,7 +230,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(5)
-    @Tag("nightly")
     void predictionsStartFromAMoveThatHasStrandedAFollower() {
         configure(service("c", "") + service("d", "with='c' domain='pair'"));
         exits(0, "clusvcadm -r c -m node3");
@@ -248,7 +241,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(5)
-    @Tag("nightly")
     void quorateHasTheCommandsThatItAdvises() {
         configure(service("c", "domain='pair'"));
         exits(0, "clusvcadm -l");
@@ -268,7 +260,6 @@ class StrayCopiesTest extends OneCluster {
 
     @Test
     @Order(6)
-    @Tag("nightly")
     void servicesGetPastANodeOnWhichTheirStartsFail() {
         configure(service("a", "domain='odd' importance='10' apart='b'") + service("b", "domain='second'")
                 + service("c", "domain='odd'") + service("d", "with='c'"));

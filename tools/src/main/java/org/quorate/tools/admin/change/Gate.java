@@ -53,7 +53,7 @@ public record Gate(Paths paths, SettleWait settle) {
     }
 
     /** Fails if an effect would need {@code --force}. */
-    public static void require(Effect effect) throws IOException {
+    private static void require(Effect effect) throws IOException {
         if (!effect.objections().isEmpty()) {
             throw new IOException("it was not begun, because " + String.join("; ", effect.objections()));
         }

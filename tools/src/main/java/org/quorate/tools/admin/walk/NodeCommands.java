@@ -3,6 +3,7 @@ package org.quorate.tools.admin.walk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.tools.core.ResetRules;
 import org.quorate.walk.Journal.Outcome;
 
 /** The steps in which a node runs one of the lines that the administrator has left there. */
@@ -36,10 +37,9 @@ record NodeCommands(StepContext context) {
     }
 
     Walk.Taken run() throws IOException, InterruptedException {
-        var resets = new NodeResets(context);
+        var readings = new NodeReadings(context);
         if (!context.hasBegun()) {
-            resets.requireDispensable();
-            resets.begin();
+            begin(readings);
         }
         var answer = turns().take("run");
         if (answer.is("lost")) {
@@ -48,12 +48,33 @@ record NodeCommands(StepContext context) {
         } else if (!answer.is("0")) {
             throw new IOException("the command has " + ending(answer) + "; see " + LOG + " on " + node());
         } else if (answer.text().equals("reboots")) {
-            resets.awaitReturn();
+            context.patience().require(readings::whyNotBack);
+            context.note(node() + " has rejoined");
         }
-        context.patience().require(() -> resets.takesPart() ? Optional.empty()
+        context.patience().require(() -> takesPart() ? Optional.empty()
                 : Optional.of(node() + " has taken no part in the cluster since the command"));
         context.wellness().requireNoCopyOn(node());
-        return Walk.Taken.passed(resets.isBack() ? NodeResets.BY_COMMAND : "");
+        return Walk.Taken.passed(readings.whyNotBack().isEmpty() ? NodeResets.BY_COMMAND : "");
+    }
+
+    /** The command may reboot the node, so it begins only if a reboot would. */
+    private void begin(NodeReadings readings) throws IOException, InterruptedException {
+        var rules = new ResetRules(context.step());
+        context.patience().require(readings::obstacle);
+        failIf(rules.objection(readings.loss(context.active().predictFailure(node()))));
+        var boots = readings.boots();
+        failIf(rules.unknownBoot(boots));
+        context.ledger().begin(context.index(), boots.mark());
+    }
+
+    private static void failIf(Optional<String> reason) throws IOException {
+        if (reason.isPresent()) {
+            throw new IOException(reason.get());
+        }
+    }
+
+    private boolean takesPart() throws IOException {
+        return context.status().nodes().stream().anyMatch(one -> one.name().equals(node()) && one.rgmanager());
     }
 
     private static String ending(NodeTurns.Answer answer) {

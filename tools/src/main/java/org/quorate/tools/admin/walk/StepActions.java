@@ -65,7 +65,7 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
             new NodeCommands(context).end();
         }
         if (kind == Kind.REBOOT) {
-            return new NodeResets(context).isBack() ? Walk.Taken.PASSED
+            return new NodeReadings(context).whyNotBack().isEmpty() ? Walk.Taken.PASSED
                     : new Walk.Taken(Outcome.STOPPED, "a reboot that has been ordered goes on");
         }
         return new Walk.Taken(Outcome.STOPPED, "");

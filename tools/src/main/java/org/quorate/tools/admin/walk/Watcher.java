@@ -12,6 +12,7 @@ import org.quorate.system.Boot;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.core.Boots;
 import org.quorate.walk.Journal;
 import org.quorate.walk.Journal.Outcome;
 import org.quorate.walk.PastWalks;
@@ -155,7 +156,7 @@ final class Watcher {
                 || !journal.step(next).node().equals(self)) {
             return false;
         }
-        String boot = NodeResets.word(self, Boot.ofUserSpace());
+        String boot = Boots.word(self, Boot.ofUserSpace());
         return journal.indexes().filter(index -> journal.step(index).node().equals(self)
                 && journal.ending(index).isEmpty()).anyMatch(index -> journal.beginning(index)
                         .map(one -> journal.step(index).kind() != Kind.RUN && (" " + one.mark() + " ")
