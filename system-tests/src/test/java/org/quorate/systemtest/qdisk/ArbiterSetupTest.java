@@ -28,7 +28,8 @@ class ArbiterSetupTest {
                 install(machines);
                 var first = machines.machine(1);
                 var arbiter = machines.machine(3);
-                assertThat(machines.sh(first, "quorate setup shop node1 node2 --arbiter node3 --watchdog -n"))
+                assertThat(machines.sh(first,
+                        "quorate setup shop node1 node2 --arbiter node3 --watchdog --never-paused -n"))
                         .contains("Checking the watchdogs", "Would start the arbiter on node3, enrol");
                 assertThat(machines.sh(first, "! " + SETUP)).contains("node2: cannot reach node3 on TCP port 5420");
                 assertThat(machines.sh(arbiter, "quorate-arbiter list")).isEmpty();

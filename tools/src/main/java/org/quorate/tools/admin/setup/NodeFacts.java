@@ -29,7 +29,11 @@ record NodeFacts(String node, Map<String, String> values) {
                     ! grep -qs '^Uid:.0[^0-9]' /proc/$pid/status || echo running=yes
                 done
                 [ ! -e %s ] || echo watchdog=yes
-                echo "hypervisor=$(systemd-detect-virt --vm 2>/dev/null | grep -vx none)"
+                if command -v systemd-detect-virt > /dev/null; then
+                    echo "hypervisor=$(systemd-detect-virt --vm 2>/dev/null | grep -vx none)"
+                elif grep -qs '^flags.* hypervisor' /proc/cpuinfo; then
+                    echo hypervisor=unknown
+                fi
                 """.formatted(String.join(" ", names), ClusterPlan.WATCHDOG);
     }
 
@@ -51,6 +55,10 @@ record NodeFacts(String node, Map<String, String> values) {
 
     boolean hasAddress(String address) {
         return List.of(value("addresses").split(" ")).contains(address);
+    }
+
+    boolean isVirtual() {
+        return !value("hypervisor").isEmpty();
     }
 
     boolean isRunning() {

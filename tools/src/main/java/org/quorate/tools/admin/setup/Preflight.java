@@ -139,7 +139,7 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
                 warnings.add(node + ": " + ClusterPlan.WATCHDOG + " does not exist, so cmand will load softdog, which"
                         + " cannot reset a kernel whose CPUs are all stuck; load the driver of a hardware watchdog");
             }
-            if (!node.value("hypervisor").isEmpty()) {
+            if (node.isVirtual()) {
                 warnings.add(node + " is a virtual machine (" + node.value("hypervisor") + "). A paused VM pauses its"
                         + " watchdog: after it resumes, its services run beside the new ones until the watchdog fires"
                         + " (up to watchdog_timeout" + defaultTimeout() + "). To prevent that, fence it with the"
@@ -152,6 +152,11 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     private static String defaultTimeout() {
         return Schema.cluster().child("fence_daemon").flatMap(daemon -> daemon.attribute("watchdog_timeout"))
                 .flatMap(AttributeRule::preset).map(seconds -> ", " + seconds + " s by default").orElse("");
+    }
+
+    /** Whether an earlier setup has passed its checks. A cluster.conf alone may have been written for this one. */
+    boolean isSetUp() {
+        return existingFile(KEY).isPresent() && existingFile(CONFIGURATION).isPresent();
     }
 
     Optional<byte[]> existingFile(String name) {

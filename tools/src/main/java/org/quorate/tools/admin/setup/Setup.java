@@ -44,20 +44,24 @@ final class Setup {
         this.out = out;
     }
 
-    void run(Optional<FencePlan> fencing, boolean dryRun) throws IOException {
+    void run(Optional<FencePlan> fencing, boolean neverPaused, boolean dryRun) throws IOException {
         var preflight = Preflight.inspect(plan, steps);
         steps.begin("Checking existing files");
         steps.require(preflight.fileProblems(fencing));
         if (plan.arbiter().isPresent()) {
             checkArbiter(plan.arbiter().get().host(), preflight);
         }
-        if (plan.watchdog()) {
+        var existing = preflight.existingFile(Preflight.CONFIGURATION);
+        var planned = parse(existing.orElseGet(() -> plan.configuration(fencing.orElse(FencePlan.NONE))));
+        if (WatchdogConfig.of(planned).isPresent()) {
             steps.begin("Checking the watchdogs");
+            if (!neverPaused) {
+                steps.require(PauseRisk.of(preflight, planned).problems(Terminal.ofProcess()));
+            }
             preflight.watchdogWarnings().forEach(warning -> out.println("  Warning: " + warning));
         }
 
         PlatformProbe.check(plan.nodes(), plan, steps);
-        var existing = preflight.existingFile(Preflight.CONFIGURATION);
         steps.begin("Checking the firewall");
         steps.require(FirewallCheck.problems(preflight,
                 parse(existing.orElseGet(() -> plan.configuration(FencePlan.NONE))), steps));
@@ -113,8 +117,9 @@ final class Setup {
 
     private FencePlan checked(Optional<FencePlan> given) throws IOException {
         if (given.isEmpty() && !plan.watchdog()) {
-            return new FenceDialog(Terminal.ofProcess(), AgentCatalogue.of(Paths.ofSystem()), plan)
-                    .ask(this::fenceProblems);
+            var terminal = Terminal.ofProcess().orElseThrow(() -> new IOException("no terminal to ask for the fence"
+                    + " device; give --fence-agent. Nothing was changed"));
+            return new FenceDialog(terminal, AgentCatalogue.of(Paths.ofSystem()), plan).ask(this::fenceProblems);
         }
         var fencing = given.orElse(FencePlan.NONE);
         if (!fencing.equals(FencePlan.NONE)) {

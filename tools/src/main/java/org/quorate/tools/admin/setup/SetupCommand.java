@@ -77,6 +77,10 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(names = "--watchdog", description = "Let each node fence itself; needs no fence device.")
     private boolean watchdog;
 
+    @Option(names = PauseRisk.OPTION,
+            description = "Accept watchdogs alone on virtual machines. If one is paused, its services can run twice.")
+    private boolean neverPaused;
+
     @Option(names = "--token", paramLabel = "MILLISECONDS",
             description = "The silence after which a node has failed. Raise it for machines that stall.")
     private Optional<Integer> tokenMillis = Optional.empty();
@@ -113,7 +117,8 @@ public final class SetupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
-        new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut()).run(fencing, dryRun);
+        new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut())
+                .run(fencing, neverPaused, dryRun);
         return 0;
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.tools.admin.setup;
 
 import java.io.Console;
-import java.io.IOException;
 import java.util.Optional;
 
 /** The person who answers the questions of {@code quorate setup}. */
@@ -12,13 +11,23 @@ interface Terminal {
     /** The line that is typed at a prompt, without echo if it is secret; empty at the end of the input. */
     Optional<String> read(String prompt, boolean secret);
 
-    /** The terminal of this process. */
-    static Terminal ofProcess() throws IOException {
+    /** Asks until the answer is yes or no. The end of the input means no. */
+    default boolean agrees(String question) {
+        while (true) {
+            String answer = read(question + " [y/n] ", false).orElse("no").strip();
+            if (answer.matches("(?i)y|yes|n|no")) {
+                return answer.matches("(?i)y|yes");
+            }
+        }
+    }
+
+    /** The terminal of this process, if it has one. */
+    static Optional<Terminal> ofProcess() {
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
-            throw new IOException("no terminal to ask for the fence device; give --fence-agent. Nothing was changed");
+            return Optional.empty();
         }
-        return new Terminal() {
+        return Optional.of(new Terminal() {
             @Override
             public void say(String line) {
                 console.printf("%s%n", line);
@@ -29,6 +38,6 @@ interface Terminal {
                 return secret ? Optional.ofNullable(console.readPassword("%s", prompt)).map(String::new)
                         : Optional.ofNullable(console.readLine("%s", prompt));
             }
-        };
+        });
     }
 }
