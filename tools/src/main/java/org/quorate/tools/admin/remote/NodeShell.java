@@ -63,6 +63,11 @@ public record NodeShell(String name) {
                 : SshLogins.OF_THIS_PROCESS.run(name, ENVIRONMENT + script, input, limit);
     }
 
+    /** Runs a script on this machine, with the terminal of this process. Returns its exit status. */
+    public static int runAtTerminal(String script) throws IOException, InterruptedException {
+        return new ProcessBuilder("sh", "-c", ENVIRONMENT + script).inheritIO().start().waitFor();
+    }
+
     static Result execute(List<String> command, String input, Duration limit) {
         try {
             var child = ChildProcess.start(new ProcessBuilder(command));

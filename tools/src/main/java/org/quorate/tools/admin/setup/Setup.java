@@ -44,7 +44,8 @@ final class Setup {
         this.out = out;
     }
 
-    void run(Optional<FencePlan> fencing, boolean neverPaused, boolean dryRun) throws IOException {
+    /** Returns the exit status, which is that of the drill if one has followed. */
+    int run(Optional<FencePlan> fencing, boolean neverPaused, boolean dryRun) throws IOException, InterruptedException {
         var preflight = Preflight.inspect(plan, steps);
         steps.begin("Checking existing files");
         steps.require(preflight.fileProblems(fencing));
@@ -76,14 +77,20 @@ final class Setup {
         new NodeFiles(steps, preflight).writeAll(configuration);
         if (dryRun) {
             out.println("Would start the cluster on all nodes, and enable it at boot. Nothing was changed.");
-            return;
+            return 0;
         }
         new NodeDaemons(steps).start(plan.nodes(), plan.nodes(), true);
         if (plan.arbiter().isPresent()) {
             steps.change("Waiting for the arbiter's vote", plan.nodes(),
                     AWAIT_ARBITER.formatted(steps.waitSeconds()), "");
         }
-        summarize(parse(configuration));
+        var config = parse(configuration);
+        summarize(config);
+        var drill = new FirstDrill(config);
+        // Daemons that ran before may have services in use.
+        var terminal = Terminal.ofProcess()
+                .filter(_ -> drill.isPossible() && preflight.nodes().stream().noneMatch(NodeFacts::isRunning));
+        return terminal.isPresent() ? drill.offer(terminal.get(), steps) : 0;
     }
 
     private void checkArbiter(String host, Preflight preflight) throws IOException {
@@ -147,18 +154,13 @@ final class Setup {
         var unfenced = config.nodes().stream()
                 .filter(node -> node.methods().stream().noneMatch(FenceMethod::isAutomatic))
                 .map(NodeConfig::name).toList();
-        if (unfenced.isEmpty()) {
-            out.println("  * Test fencing, which setup does not do: 'quorate drill --fence' resets each node in"
-                    + " turn.");
-            if (config.cman().twoNode() && config.root().children("fence_daemon")
-                    .allMatch(daemon -> daemon.attribute("race_delay").isEmpty())) {
-                out.println("    Until that drill has timed the fence devices, a failover after a hang waits about"
-                        + " 22 s longer than the token timeout.");
-            }
-        } else if (WatchdogConfig.of(config).isPresent()) {
-            out.println("  * Test the watchdog, which setup does not do: a node that runs a service must reset when its"
-                    + " cmand is stopped with SIGSTOP.");
-        } else {
+        var drill = new FirstDrill(config);
+        if (drill.isPossible()) {
+            drill.advice().forEach(out::println);
+        } else if (unfenced.isEmpty() && config.nodes().size() > 1) {
+            out.println("  * Test fencing: run 'fence_node NODE' for each node, and reboot that node afterwards.");
+        }
+        if (!unfenced.isEmpty() && WatchdogConfig.of(config).isEmpty()) {
             out.println("  * Add a fence device for " + String.join(", ", unfenced)
                     + ". Until then, a failed node's services wait until you run 'quorate fence confirm'.");
         }

@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
 
 /** The command line of {@code quorate setup}. */
 @Command(name = "setup", sortOptions = false, description = "Check the nodes, then configure and start a cluster.",
-        footer = "%nNeeds ssh to the other machines, as root or with sudo. Safe to run again.")
+        footer = "%nNeeds ssh to the other machines, as root or with sudo. Safe to run again."
+                + "%nAt a terminal, it ends with the offer to fence each node once.")
 public final class SetupCommand implements Callable<Integer> {
     /** Set by the Ansible role. It is no option, because the role also runs releases that would not know one. */
     private static final String VERBATIM = "QUORATE_VERBATIM_OPTIONS";
@@ -96,7 +97,7 @@ public final class SetupCommand implements Callable<Integer> {
     private boolean print;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         if (timeoutSeconds < 1) {
             throw new ParameterException(spec.commandLine(), "--timeout must be at least 1 second");
         }
@@ -117,9 +118,8 @@ public final class SetupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
-        new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut())
+        return new Setup(plan, Duration.ofSeconds(timeoutSeconds), spec.commandLine().getOut())
                 .run(fencing, neverPaused, dryRun);
-        return 0;
     }
 
     static ArbiterAddress address(String text) {
