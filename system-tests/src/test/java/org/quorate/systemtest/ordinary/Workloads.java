@@ -228,10 +228,12 @@ record Workloads(List<Blade> nodes, Path disk, Path spool) {
         String others = switch (service) {
             case "web" -> "ip address del " + ADDRESS + "/24 dev br0";
             case "files" -> "umount " + disk;
-            case "report" -> "while pgrep '^work:report'; do sleep 0.1; done";
+            // Only those from before the stop, since the cluster may start the program again at once.
+            case "report" -> "for pid in $before; do while [ -e /proc/$pid ]; do sleep 0.1; done; done";
             default -> ":";
         };
-        nodes.forEach(node -> Upkeep.sh(node, scriptOf(service) + " stop; " + others + " || :"));
+        nodes.forEach(node -> Upkeep.sh(node,
+                "before=$(pgrep '^work:" + service + "' || :); " + scriptOf(service) + " stop; " + others + " || :"));
     }
 
     private static String scriptOf(String service) {
