@@ -59,6 +59,10 @@ public final class MethodRun {
     private boolean keepsMemory;
     /** The node's plugs at the hypervisors of its other methods. */
     private List<FenceDevice> elsewhere = List.of();
+    /** The plugs whose success {@link #witness} can disprove. */
+    private List<FenceDevice> witnessed = List.of();
+    private Disproof.Witness witness = () -> false;
+    private boolean disproved;
     /** What the devices have said before this run switched them. */
     private ClusterEvent.Power foundPower = ClusterEvent.Power.UNKNOWN;
     private final long beganNanos = System.nanoTime();
@@ -138,6 +142,22 @@ public final class MethodRun {
         elsewhere = methods.stream().flatMap(method -> method.devices().stream()).map(FenceDevice::plug)
                 .filter(plug -> plug.callsSuspendedOff() && !own.contains(plug)).distinct().toList();
         return this;
+    }
+
+    /**
+     * From now on a method that cuts the power fails if the node still runs afterwards.
+     *
+     * @param unfence the node's devices of {@code <unfence>}
+     */
+    public MethodRun witnessedBy(Disproof.Witness evidence, List<FenceDevice> unfence) {
+        witness = evidence;
+        witnessed = Disproof.powerDevices(devices, unfence);
+        return this;
+    }
+
+    /** After the run: whether it has failed because the node ran on after the agents' success. */
+    public boolean isDisproved() {
+        return disproved;
     }
 
     /** From now on it never resumes a suspended machine, whose services may run elsewhere already. */
@@ -292,9 +312,18 @@ public final class MethodRun {
         if (!hold) {
             switchOnAgain(later, stillOff);
         }
+        failure = disproof();
+        if (failure.isPresent()) {
+            return Outcome.failed(failure.get());
+        }
         boolean leftOff = before.containsValue(State.OFF);
         return new Outcome(true, leftOff, stillOff.stream().findFirst()
                 .orElse(leftOff && !suspended.isEmpty() ? Outcome.DISCARDED : ""));
+    }
+
+    private Optional<String> disproof() throws InterruptedException {
+        disproved = !witnessed.isEmpty() && witness.stillRuns();
+        return disproved ? Optional.of(Disproof.of(victim, witnessed)) : Optional.empty();
     }
 
     /** The calls of {@code off} that may have left memory. A machine that ran on one hypervisor is saved on none. */
@@ -310,12 +339,16 @@ public final class MethodRun {
 
     /** Returns the reason of a failure. */
     private Optional<String> discardMemory(List<Step> steps) throws InterruptedException {
+        // A second copy of a machine that runs on another host would write to the system disk of the first.
         readMetadata(elsewhere);
         for (var plug : elsewhere) {
-            // A second copy of the machine would write to the system disk of the first.
             if (query(plug, pace.queryLimit()) == State.ON) {
                 return Optional.of("the machine is off here, but device " + plug.name() + " says that it runs");
             }
+        }
+        var running = disproof();
+        if (running.isPresent()) {
+            return running;
         }
         for (var step : steps) {
             var failure = SavedMemory.discard(devices.get(step.device()),

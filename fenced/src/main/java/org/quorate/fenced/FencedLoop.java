@@ -8,8 +8,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.api.cman.CmanClient;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Victim;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.CoreLoop;
@@ -20,6 +22,7 @@ import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.agent.KnownNodes;
 import org.quorate.fenced.agent.MethodRuns;
 import org.quorate.fenced.agent.PlugHandover;
+import org.quorate.fenced.alive.RunningVictims;
 import org.quorate.fenced.core.FenceDomain;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -69,6 +72,7 @@ final class FencedLoop implements Closeable {
     private final LastDecisions decisions = new LastDecisions();
     private final Attempts attempts;
     private final KnownNodes nodes = new KnownNodes();
+    private final RunningVictims running = new RunningVictims(nodes::cmandOf);
     private final MethodRuns agents;
     private final PeakReports peaks;
     private final DeviceChecks checks;
@@ -79,6 +83,8 @@ final class FencedLoop implements Closeable {
     private GroupClient<FenceMessage> cman;
     /** The epoch that the core is in; touched by the loop's thread alone. */
     private long epoch;
+    /** The same epoch, for other threads. */
+    private volatile Epoch present = Epoch.NONE;
     /** The core's head start after the latest event, for other threads. */
     private volatile Optional<HeadStart> headStart = Optional.empty();
 
@@ -95,11 +101,12 @@ final class FencedLoop implements Closeable {
         this.attempts = new Attempts(config::get);
         this.domain = new FenceDomain(self, options.policy(first));
         this.loop = new CoreLoop<>("fenced", this::decide, this::carryOut, Clock.MONOTONIC);
-        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths),
+        this.agents = new MethodRuns(catalogue, nodes, new PlugHandover(paths), new ProofFiles(paths), running,
                 recorder::record);
         this.checks = new DeviceChecks(catalogue, config::get, self.number(), loop::tell,
                 decisions::add);
-        this.localRequests = new LocalRequests(loop::tell, decisions, checks, () -> headStart,
+        this.localRequests = new LocalRequests(loop::tell, decisions, checks, () -> headStart, running,
+                name -> new DomainView(self, options.policy(config.get()), present).victim(name).map(Victim::name),
                 () -> new FenceReply.Failures(checks.failed(), attempts.all(), checks.faults()),
                 () -> new FenceLimits(config.get(), agent -> catalogue.find(agent).flatMap(catalogue::metadata)));
         nodes.learn(first);
@@ -176,6 +183,8 @@ final class FencedLoop implements Closeable {
         record.follow(event);
         if (event instanceof FenceEvent.EpochInstalled(var installed)) {
             epoch = installed.number();
+            present = installed;
+            running.follow(installed.victims());
             checks.install(installed);
             agents.install(installed);
             attempts.install(installed);
@@ -249,6 +258,7 @@ final class FencedLoop implements Closeable {
         loop.close();
         checks.close();
         agents.close();
+        running.close();
         peaks.close();
         mark.remove();
         recorder.flush();

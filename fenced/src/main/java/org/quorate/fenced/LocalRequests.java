@@ -1,17 +1,21 @@
 package org.quorate.fenced;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.fence.FenceRequest;
 import org.quorate.fenced.agent.DeviceChecks;
+import org.quorate.fenced.alive.RunningVictims;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.fencing.Disproof;
 import org.quorate.fencing.FenceLimits;
 import org.quorate.wire.Refused;
 import org.quorate.wire.internal.HeadStart;
@@ -27,6 +31,9 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private final LastDecisions decisions;
     private final DeviceChecks checks;
     private final Supplier<Optional<HeadStart>> headStart;
+    private final RunningVictims running;
+    /** The victim that a person means by a name. */
+    private final Function<NodeName, Optional<NodeName>> victims;
     private final Supplier<FenceReply.Failures> failures;
     private final Supplier<FenceLimits> limits;
     private final AtomicLong lastAsk = new AtomicLong();
@@ -40,8 +47,11 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     private record Asker(Session<FenceReply, Void> session, long id, Optional<NodeName> vouched) {}
 
     LocalRequests(Consumer<FenceEvent> eventQueue, LastDecisions decisions, DeviceChecks checks,
-            Supplier<Optional<HeadStart>> headStart, Supplier<FenceReply.Failures> failures,
+            Supplier<Optional<HeadStart>> headStart, RunningVictims running,
+            Function<NodeName, Optional<NodeName>> victims, Supplier<FenceReply.Failures> failures,
             Supplier<FenceLimits> limits) {
+        this.running = running;
+        this.victims = victims;
         this.limits = limits;
         this.headStart = headStart;
         this.checks = checks;
@@ -91,6 +101,12 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
                 eventQueue.accept(new FenceEvent.MethodTimed(time));
                 replyTests(session, id);
             }
+            case InternalRequest.VictimQuery(var node) -> named(session, id, node).ifPresent(name -> session
+                    .replyInternal(id, new InternalReply.VictimRuns(runs(name, Disproof.AFTER_SUCCESS).isPresent())));
+            case InternalRequest.IgnoreAnswers(var node) -> named(session, id, node).ifPresent(name -> {
+                victims.apply(name).ifPresent(running::overrule);
+                session.replyInternal(id, new InternalReply.VictimRuns(false));
+            });
             case InternalRequest.LimitsQuery(var calls) -> {
                 var now = limits.get();
                 session.replyInternal(id,
@@ -117,9 +133,25 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
     }
 
     private void vouched(Session<FenceReply, Void> session, long id, NodeName name, String by) {
+        var alive = runs(name, Disproof.AFTER_CONFIRMATION);
+        if (alive.isPresent()) {
+            session.refuse(id, Disproof.refusal(alive.get().name()));
+            return;
+        }
         long failure = words.getOrDefault(session, Map.of()).getOrDefault(name, 0L);
         eventQueue.accept(new FenceEvent.Acknowledged(
                 ask(new Asker(session, id, Optional.of(name))), name, by, failure));
+    }
+
+    /** The victim that is meant, if its old cmand answers for this time. It holds up only the asking connection. */
+    private Optional<NodeName> runs(NodeName name, Duration time) {
+        var victim = victims.apply(name);
+        try {
+            return victim.isPresent() && running.answersFor(victim.get(), time) ? victim : Optional.empty();
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            return victim;
+        }
     }
 
     private static Optional<NodeName> named(Session<FenceReply, Void> session, long id, String node) {

@@ -16,15 +16,18 @@ import org.quorate.system.Version;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.fence.FileSystemRisk;
 import org.quorate.tools.fence.Polling;
+import org.quorate.tools.fence.RunningVictim;
 import org.quorate.wire.RefusedException;
 
 /** {@code fence_ack_manual}: a person vouches that a node is off. fence_ack_manual(8). */
 public final class FenceAckManual {
     private static final String HELP = """
-            Usage: fence_ack_manual [-O] [-n] <nodename>
+            Usage: fence_ack_manual [-O] [--even-if-running] [-n] <nodename>
 
               -n <nodename>  the node that is powered off, or disconnected from everything shared
               -O             do not ask for confirmation
+              --even-if-running
+                             confirm it even if the node's cmand still answers
               -h, --help     print this help
               -V             print the version
 
@@ -35,8 +38,10 @@ public final class FenceAckManual {
 
     /** {@code -h} ends with 1, as it always did. */
     private static final char LONG_HELP = 'H';
+    private static final char EVEN_IF_RUNNING = 'R';
     private static final List<CommandLine.LongOption> LONG_OPTIONS = List.of(
-            new CommandLine.LongOption("help", LONG_HELP, false), new CommandLine.LongOption("version", 'V', false));
+            new CommandLine.LongOption("help", LONG_HELP, false), new CommandLine.LongOption("version", 'V', false),
+            new CommandLine.LongOption("even-if-running", EVEN_IF_RUNNING, false));
 
     private final Paths paths;
     private final BufferedReader in;
@@ -78,7 +83,8 @@ public final class FenceAckManual {
                 out.print(HELP);
                 return 1;
             }
-            return line.has('O') || isCertain(node.get()) ? acknowledge(node.get()) : fail("Aborted.");
+            return line.has('O') || isCertain(node.get()) ? acknowledge(node.get(), line.has(EVEN_IF_RUNNING))
+                    : fail("Aborted.");
         } catch (CommandLine.Wrong wrong) {
             err.println("fence_ack_manual: " + wrong.getMessage());
             out.print(HELP);
@@ -100,10 +106,10 @@ public final class FenceAckManual {
         return "absolutely".equals(in.readLine());
     }
 
-    private int acknowledge(String node) throws IOException {
+    private int acknowledge(String node, boolean evenIfRunning) throws IOException {
         var refused = new StringBuilder();
         try (var fenced = FenceClient.at(paths.socket("fenced"), "fence_ack_manual")) {
-            patience.until(-1, () -> isTaken(fenced, node, refused),
+            patience.until(-1, () -> isTaken(fenced, node, evenIfRunning, refused),
                     () -> err.println("fence_ack_manual: waiting: " + refused));
         } catch (UnknownNodeException unknown) {
             return fail("fence_ack_manual: " + unknown.getMessage());
@@ -115,8 +121,12 @@ public final class FenceAckManual {
     }
 
     /** A victim that the cluster does not know of yet may become one; a node that does not exist will not. */
-    private static boolean isTaken(FenceClient fenced, String node, StringBuilder refusal) throws IOException {
+    private boolean isTaken(FenceClient fenced, String node, boolean evenIfRunning, StringBuilder refusal)
+            throws IOException {
         try {
+            if (evenIfRunning) {
+                new RunningVictim(paths, "fence_ack_manual", node).overrule();
+            }
             fenced.acknowledge(node, Optional.ofNullable(System.getProperty("user.name")).orElse(""));
             return true;
         } catch (RefusedException refused) {

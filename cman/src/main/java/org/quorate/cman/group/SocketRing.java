@@ -24,6 +24,7 @@ import org.jgroups.stack.IpAddress;
 import org.jgroups.util.NameCache;
 import org.quorate.api.cman.Link;
 import org.quorate.cman.link.SecondLink;
+import org.quorate.config.network.MulticastConfig;
 import org.quorate.event.ClusterEvent.NodeSuspected.Sign;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>To neighbours with JGroups' own {@code FD_SOCK2} it is one of them.
  */
 final class SocketRing extends FD_SOCK2 {
-    /** The TCP port is so much above the UDP port. */
-    static final int PORTS_ABOVE = 100;
+    static final int PORTS_ABOVE = MulticastConfig.TCP_ABOVE;
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketRing.class);
 

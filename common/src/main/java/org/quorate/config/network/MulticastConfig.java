@@ -13,6 +13,9 @@ import org.quorate.config.xml.Section;
  * @param ttl     hops, 0 to 255
  */
 public record MulticastConfig(Optional<InetAddress> address, int port, int ttl) {
+    /** cmand's TCP port is so much above its UDP port. */
+    public static final int TCP_ABOVE = 100;
+
     /** Ring 0 ({@code port} of {@code cman} wins) or ring 1 ({@code altmulticast}, whose defaults are ring 0's). */
     public static MulticastConfig of(Section multicast, int port, int ttl) {
         return new MulticastConfig(multicast.multicastAddress("addr"), multicast.number("port", port, Range.PORT),

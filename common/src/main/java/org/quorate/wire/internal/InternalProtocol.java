@@ -35,6 +35,8 @@ public final class InternalProtocol {
                     .with(FIRST + 40, InternalRequest.MarginsQuery.class)
                     .with(FIRST + 41, InternalRequest.PeaksSeen.class)
                     .with(FIRST + 42, InternalRequest.LimitsQuery.class)
+                    .with(FIRST + 50, InternalRequest.VictimQuery.class)
+                    .with(FIRST + 51, InternalRequest.IgnoreAnswers.class)
                     .with(FIRST + 14, InternalRequest.FencingTimed.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
@@ -51,6 +53,7 @@ public final class InternalProtocol {
                     .with(FIRST + 20, InternalReply.Events.class)
                     .with(FIRST + 40, InternalReply.MarginsKept.class)
                     .with(FIRST + 41, InternalReply.Limits.class)
+                    .with(FIRST + 50, InternalReply.VictimRuns.class)
                     .with(FIRST + 11, InternalReply.Value.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */

@@ -43,6 +43,12 @@ public sealed interface InternalRequest {
     /** Tells fenced how long another program took to switch a node off, and is answered like a test. */
     record FencingTimed(MethodTime time) implements InternalRequest {}
 
+    /** Asks fenced, after a method's success, for {@link InternalReply.VictimRuns}. */
+    record VictimQuery(String node) implements InternalRequest {}
+
+    /** Tells fenced to ignore that a victim's cmand still answers, and is answered like a {@link VictimQuery}. */
+    record IgnoreAnswers(String node) implements InternalRequest {}
+
     /**
      * Asks ccsd for {@link InternalReply.DraftTests}: the local one for all members, another node's for its own.
      *

@@ -16,6 +16,7 @@ import org.quorate.api.cman.Victim;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.event.ClusterEvent;
+import org.quorate.fenced.alive.RunningVictims;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.RunMethod;
 import org.quorate.fenced.core.state.FenceEffect.Weight;
@@ -25,6 +26,7 @@ import org.quorate.fenced.core.state.FenceEvent.PowerTold;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.DeviceResult;
+import org.quorate.fencing.Disproof;
 import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.StatusCheck;
@@ -60,10 +62,14 @@ public final class MethodRuns implements Closeable {
     /** For each victim, the run that began last, until it has ended or the victim has rejoined. */
     private final Map<NodeName, MethodRun> againstVictim = new ConcurrentHashMap<>();
     private final PendingOrders pending = new PendingOrders();
+    private final RunningVictims victims;
+    /** For each victim, the methods that it has outlived, by their fingerprints, each with the line that says so. */
+    private final Map<NodeName, Map<String, String>> disproved = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs,
-            Consumer<ClusterEvent> record) {
+            RunningVictims victims, Consumer<ClusterEvent> record) {
+        this.victims = victims;
         this.record = record;
         this.proofs = proofs;
         this.catalogue = catalogue;
@@ -83,7 +89,15 @@ public final class MethodRuns implements Closeable {
             then.accept(new MethodEnded(what.attempt(), false, "cluster.conf does not have it any more"));
             return;
         }
+        var outlived = disproved.computeIfAbsent(what.victim(), _ -> new ConcurrentHashMap<>());
+        // Each further round would hit the wrong machine again, and be believed once the victim's cmand has exited.
+        if (outlived.get(method.get().fingerprint()) instanceof String why) {
+            then.accept(new MethodEnded(what.attempt(), false, "not run again: " + why));
+            return;
+        }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result))
+                .witnessedBy(() -> victims.answersFor(what.victim(), Disproof.AFTER_SUCCESS),
+                        nodes.unfence(what.victim().name()))
                 .among(methods).at(Paces.of(methods, what.level(), what.round(), tested));
         if (what.ifOff()) {
             run.onlyIfOff();
@@ -110,6 +124,8 @@ public final class MethodRuns implements Closeable {
                 againstVictim.remove(what.victim(), run);
                 if (outcome.success()) {
                     pending.forget(what.victim());
+                } else if (run.isDisproved()) {
+                    outlived.put(method.get().fingerprint(), outcome.why());
                 }
                 outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
@@ -205,7 +221,9 @@ public final class MethodRuns implements Closeable {
             Optional.ofNullable(againstVictim.remove(member))
                     .ifPresent(run -> pending.abandon(member, run.ordered(), Clock.MONOTONIC.now()));
         }
-        switchedOff.keySet().retainAll(epoch.victims().stream().map(Victim::name).toList());
+        var names = epoch.victims().stream().map(Victim::name).toList();
+        switchedOff.keySet().retainAll(names);
+        disproved.keySet().retainAll(names);
         epoch.names().forEach(held::remove);
         handover.forget(epoch.names());
     }

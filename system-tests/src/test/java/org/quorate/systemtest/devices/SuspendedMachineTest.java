@@ -20,17 +20,21 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("nightly")
 @Tag("part-devices")
 class SuspendedMachineTest {
+    /** The hypervisor has another host key than the nodes. */
+    private static final String CONNECT = BladeSsh.START + "\nsed -i 's/^[*]/amcluster*/' /root/.ssh/known_hosts"
+            + " && ssh-keyscan -t ed25519 192.168.100.11 >> /root/.ssh/known_hosts";
     private static final String SETUP = "quorate setup shop amcluster1 amcluster2 amcluster3 -a fence_virsh"
             + " -o ip=192.168.100.11 -o username=root -o identity_file=/root/.ssh/id_ed25519"
             + " -o amcluster1:plug=node1 -o amcluster2:plug=node2 -o amcluster3:plug=node3";
 
     @Test
-    void aSavedOwnerLosesItsMemoryBeforeItsServiceMoves(@TempDir Path folder) throws Exception {
+    void aSavedOwnerLosesItsMemoryAndAHungOneIsRebooted(@TempDir Path folder) throws Exception {
         Needs.programs("/usr/sbin/fence_virsh", "/usr/sbin/sshd", "ssh");
         try (var machines = Machines.boot(folder, 3)) {
             try {
                 createCluster(machines);
                 saveTheOwner(machines);
+                rebootAMemberThatHangs(machines);
             } finally {
                 machines.report(Path.of("target", "devices", "suspended"));
             }
@@ -41,10 +45,7 @@ class SuspendedMachineTest {
         Hypervisor.start(machines.site());
         for (Blade machine : machines.all()) {
             machines.install(Build.TREE, machine);
-            machines.sh(machine, "rm -f /etc/cluster/authkey\n" + BladeSsh.START
-                    + "\necho \"192.168.100.11 $(ssh-keyscan -t ed25519 192.168.100.11 | grep -o 'ssh-ed25519 .*')\""
-                    + " > /root/.ssh/hypervisor; cat /root/.ssh/hypervisor /root/.ssh/known_hosts"
-                    + " | sed 's/^[*]/amcluster*/' > /root/.ssh/all; mv /root/.ssh/all /root/.ssh/known_hosts");
+            machines.sh(machine, "rm -f /etc/cluster/authkey\n" + CONNECT);
         }
         machines.sh(machines.machine(1), "cp /srv/shared/ssh_key.pub " + Hypervisor.AUTHORIZED_KEYS + " && " + SETUP
                 + " && quorate service add web script name=web file=/etc/init.d/worker-web --no-wait");
@@ -69,5 +70,19 @@ class SuspendedMachineTest {
         Hypervisor.virsh(machines.site(), "start", domain);
         assertThat(victim.isOn()).isTrue();
         assertThat(machines.process(victim)).as("it has booted afresh").isEmpty();
+        machines.sh(victim, CONNECT + " && /etc/init.d/cman start && /etc/init.d/rgmanager start");
+        machines.settle();
+    }
+
+    private static void rebootAMemberThatHangs(Machines machines) {
+        Blade victim = machines.owner();
+        int switched = machines.switched().size();
+
+        victim.signal("cmand", "STOP");
+        machines.await("the service moves", () -> machines.running().stream().anyMatch(one -> one != victim));
+
+        Violations.assertNone(machines.twice());
+        assertThat(machines.switched().stream().skip(switched))
+                .containsExactly("blade " + victim.number() + " off", "blade " + victim.number() + " on");
     }
 }

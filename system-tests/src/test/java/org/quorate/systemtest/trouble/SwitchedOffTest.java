@@ -103,6 +103,8 @@ class SwitchedOffTest {
         assertThat(check.out()).contains("10.77.0.2 method 1: FAILED: it says that a running member is off");
 
         long began = System.nanoTime();
+        // As without power, not even its kernel answers.
+        hosts.getLast().run("ip", "link", "set", "eth0", "down").well();
         hosts.getLast().signal("cmand", "STOP");
         awaitSettled();
 

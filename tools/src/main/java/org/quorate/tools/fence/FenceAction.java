@@ -100,13 +100,17 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
         }
         for (int method : methods) {
             var devices = node.methods().get(method).devices();
-            var run = prepare(method, devices).among(node.methods());
+            var run = prepare(method, devices).among(node.methods())
+                    .witnessedBy(new RunningVictim(paths, "fence_node", node.name()), node.unfence());
             if (!mayResume) {
                 run.keepingMemory();
             }
             var outcome = watch(run, devices, () -> run.fence(new HashSet<>()));
             recorder.recordNow(run.event(method + 1, node.methods().get(method).name(), outcome, true));
             outcome.warning().ifPresent(warning -> err.println(node.name() + " " + warning));
+            if (run.isDisproved()) {
+                err.println(outcome.why());
+            }
             if (outcome.success() && !outcome.leftOff()) {
                 hit.accept(new Hit(method, run));
             }

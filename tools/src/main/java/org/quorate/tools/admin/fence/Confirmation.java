@@ -14,14 +14,16 @@ import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.ccs.Login;
 import org.quorate.tools.fence.FileSystemRisk;
+import org.quorate.tools.fence.RunningVictim;
 import org.quorate.wire.RefusedException;
 
 /**
  * An administrator's word that a failed node is off.
  *
- * @param patience how long to wait for the fence agents, which have the first try
+ * @param patience      how long to wait for the fence agents, which have the first try
+ * @param evenIfRunning whether it also counts if the node's cmand still answers
  */
-record Confirmation(ActiveConfig active, String node, Duration patience) {
+record Confirmation(ActiveConfig active, String node, Duration patience, boolean evenIfRunning) {
     PlannedChange plan() throws IOException {
         active.node(node);
         var status = active.status();
@@ -50,6 +52,9 @@ record Confirmation(ActiveConfig active, String node, Duration patience) {
         try (var fenced = connect()) {
             while (true) {
                 try {
+                    if (evenIfRunning) {
+                        new RunningVictim(active.paths(), ActiveConfig.PROGRAM, node).overrule();
+                    }
                     fenced.acknowledge(node, Login.ofCaller());
                     return;
                 } catch (RefusedException refused) {

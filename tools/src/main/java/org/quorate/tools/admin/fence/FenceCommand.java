@@ -135,10 +135,12 @@ public final class FenceCommand {
     }
 
     @Command(name = "confirm", description = "Say that a failed node is off, when its fencing fails. It needs --force.")
-    int confirm(@Mixin ChangeOptions options, @Parameters(paramLabel = "NODE") String node)
+    int confirm(@Mixin ChangeOptions options, @Parameters(paramLabel = "NODE") String node,
+            @Option(names = "--even-if-running", description = "Also if the node's cmand still answers.")
+            boolean evenIfRunning)
             throws IOException, InterruptedException {
         var patience = options.settleWait().limit();
-        return options.run(paths -> new Confirmation(ActiveConfig.read(paths), node, patience).plan());
+        return options.run(paths -> new Confirmation(ActiveConfig.read(paths), node, patience, evenIfRunning).plan());
     }
 
     private static String inWords(Map<String, String> settings) {

@@ -1,0 +1,65 @@
+package org.quorate.fencing;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
+import org.quorate.wire.Refused;
+
+/** The rule that a victim whose old cmand still answers is not off, whatever a device or a person says. */
+public final class Disproof {
+    /** The code with which fenced refuses such a confirmation. */
+    public static final String REFUSAL = "still-runs";
+    /** How long the cmand must outlast a device's success. After an order to cycle, the power may go that late. */
+    public static final Duration AFTER_SUCCESS = Duration.ofSeconds(5);
+    /** How long it must outlast a confirmation. */
+    public static final Duration AFTER_CONFIRMATION = Duration.ofMillis(500);
+
+    private Disproof() {}
+
+    /** The evidence about one victim. */
+    @FunctionalInterface
+    public interface Witness {
+        /** Whether its old cmand answers for {@link #AFTER_SUCCESS}; false at once for a node that is dead. */
+        boolean stillRuns() throws InterruptedException;
+    }
+
+    /**
+     * The devices of a method whose success says that the node has lost its power.
+     *
+     * @param unfence the node's devices of {@code <unfence>}, which only cut its access
+     */
+    static List<FenceDevice> powerDevices(List<FenceDevice> method, List<FenceDevice> unfence) {
+        var access = unfence.stream().map(FenceDevice::name).toList();
+        return method.stream().map(FenceDevice::plug).distinct()
+                .filter(plug -> !plug.leavesRunning() && !plug.onlyListens() && !access.contains(plug.name())).toList();
+    }
+
+    /** Why the success of these devices does not count. */
+    static String of(String victim, List<FenceDevice> plugs) {
+        return "the cmand of " + victim + " still answers after the agent's success, so this is probably the wrong"
+                + " plug: " + plugs.stream().map(Disproof::inWords).collect(Collectors.joining(" and "))
+                + "; correct it, or " + remedy(victim);
+    }
+
+    /** The refusal of a confirmation. */
+    public static Refused refusal(String victim) {
+        return new Refused(REFUSAL, victim + " is not off: its cmand still answers", remedy(victim));
+    }
+
+    private static String remedy(String victim) {
+        return "switch " + victim + " off and run 'quorate fence confirm " + victim + " --force'. If it can do no harm"
+                + " although it runs, add --even-if-running";
+    }
+
+    private static String inWords(FenceDevice plug) {
+        return "device " + plug.name() + plug.own().stream()
+                .filter(one -> !one.isSecret() && FenceTarget.selectsBy(one.name())).map(Disproof::inWords)
+                .collect(Collectors.joining());
+    }
+
+    private static String inWords(Setting setting) {
+        return " " + setting.name() + "=" + setting.value();
+    }
+}
