@@ -30,6 +30,7 @@ import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.ExitStatus;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.store.EventRecorder;
+import org.quorate.system.Rebooter;
 import org.quorate.system.RefusalNote;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -184,6 +185,10 @@ final class CmandLoop implements Closeable {
                     rejoin.remove();
                 }
                 context.halt(ExitStatus.NOT_IN_CLUSTER, why);
+            }
+            case MembershipEffect.ResetNode reset -> {
+                LOG.error("{}", reset.line());
+                Rebooter.of(context.paths(), !context.debug()).reset(reset.line());
             }
             case MembershipEffect.KillDaemon(var daemon) -> new DaemonKiller(context.paths()).kill(daemon);
             case MembershipEffect.NoteRefusal(var why) -> noteRefusal(why);

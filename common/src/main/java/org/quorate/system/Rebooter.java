@@ -29,13 +29,23 @@ public record Rebooter(boolean mayReboot) {
 
     /** Starts the machine anew, at once. */
     public void reboot(String why) {
+        restart(why, List.of("s", "b"));
+    }
+
+    /** The same without a sync, for a node whose cached blocks must not reach a shared disk. */
+    public void reset(String why) {
+        restart(why, List.of("b"));
+    }
+
+    private void restart(String why, List<String> keys) {
         if (!mayReboot) {
             LOG.error("rebooting is disabled, so reboot this node manually: {}", why);
             return;
         }
         try {
-            Files.writeString(TRIGGER, "s");
-            Files.writeString(TRIGGER, "b");
+            for (var key : keys) {
+                Files.writeString(TRIGGER, key);
+            }
         } catch (IOException refused) {
             LOG.warn("cannot write to {}; running {}", TRIGGER, String.join(" ", COMMAND));
             runCommand();

@@ -235,9 +235,12 @@ final class Rounds {
         }
         waiting.admitted();
         var agreement = Decision.of(admission);
-        if (agreement.survivors().mustDie().stream().anyMatch(n -> n.peer().equals(me.self().peer()))) {
-            return List.of(new Die(Ground.REMOVED, "killed by node " + agreement.survivors().judge().id()
-                    + " because it has rejoined the cluster with existing state"));
+        var survivors = agreement.survivors();
+        var exiting = survivors.mustDie().stream().filter(n -> n.peer().equals(me.self().peer())).findFirst();
+        if (exiting.isPresent()) {
+            var die = new Die(Ground.REMOVED, "killed by node " + survivors.judge().id()
+                    + " because it has rejoined the cluster with existing state");
+            return survivors.knowFenced(exiting.get()) ? List.of(new MembershipEffect.ResetNode(), die) : List.of(die);
         }
         agreed = Optional.of(agreement);
         return warnings(agreement);

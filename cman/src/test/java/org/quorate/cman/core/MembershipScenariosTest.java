@@ -50,6 +50,7 @@ class MembershipScenariosTest {
             " is fenced (agent, by node ", " is fenced (override, by node ",
             "killed by node 1 because it has rejoined the cluster with existing state",
             "must exit: it has rejoined the cluster with existing state", "by cman_tool kill",
+            "resetting this node: it was fenced",
             "its cluster is ", "its cluster.conf has version", "node id 1 is already used by",
             "its clock is behind",
             "died while it held state", "leaving the cluster", "forced leave",

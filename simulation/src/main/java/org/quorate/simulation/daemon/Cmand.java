@@ -282,6 +282,7 @@ public final class Cmand implements GroupMember.Listener {
             case MembershipEffect.Refuse _, MembershipEffect.NoteRefusal _ -> { }
             case MembershipEffect.WakeAt(var when, var then) -> process.at(inRealTime(when), () -> on(then));
             case MembershipEffect.Die(_, _, var rejoins) -> end(rejoins);
+            case MembershipEffect.ResetNode() -> node.reboot();
             case MembershipEffect.KillDaemon(var daemon) ->
                 node.machine().process(daemon.program()).ifPresent(SimulatedProcess::end);
             case MembershipEffect.LeaveNow _ -> end(false);

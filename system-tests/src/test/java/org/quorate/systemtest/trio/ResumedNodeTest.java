@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.Needs;
 
 /**
@@ -56,6 +57,36 @@ class ResumedNodeTest {
                 trio.report(Path.of("target", "resumed"));
             }
         }
+    }
+
+    @Test
+    void resetsItselfWhenItLearnsThatItWasFenced(@TempDir Path folder) throws IOException {
+        try (var trio = Trio.boot(folder, ResumedNodeTest::configure)) {
+            try {
+                restoreTheOwnerAfterItsFencing(trio);
+            } finally {
+                trio.report(Path.of("target", "resumed", "reset"));
+            }
+        }
+    }
+
+    /** Only cmand goes on, so nothing but the reset can end the service. */
+    private static void restoreTheOwnerAfterItsFencing(Trio trio) {
+        trio.settle();
+        trio.pid(WEB);
+        int victim = trio.where(WEB).getFirst();
+        int other = victim % 3 + 1;
+        DAEMONS.forEach(daemon -> trio.blade(victim).signal(daemon, "STOP"));
+        trio.blade(victim).links(Links.NONE);
+        trio.await("it is fenced", () -> log(trio, other).contains("is fenced"));
+
+        trio.blade(victim).links(Links.BOTH);
+        trio.blade(victim).signal("cmand", "CONT");
+
+        // The script rejoin would wait 105 s for rgmanager.
+        await("it resets itself").atMost(Duration.ofSeconds(30)).until(() -> !trio.where(WEB).contains(victim));
+        trio.await("it boots", () -> log(trio, other).split("is fenced", 2)[1].contains("amcluster1 joined"));
+        assertThat(log(trio, victim)).contains("resetting this node: it was fenced");
     }
 
     private static void configure(Path disk) throws IOException {

@@ -68,6 +68,14 @@ public sealed interface MembershipEffect {
         }
     }
 
+    /** Resets the machine without a sync: an orderly stop would write old blocks to disks that others use by now. */
+    record ResetNode() implements MembershipEffect {
+        @Override
+        public String line() {
+            return "resetting this node: it was fenced, and its services may run elsewhere";
+        }
+    }
+
     /** Sends SIGKILL to a local daemon, so that its supervisor starts a successor. */
     record KillDaemon(WatchedDaemon daemon) implements MembershipEffect {}
 
