@@ -25,9 +25,17 @@ public record GettingStarted(List<Page.Command> commands) {
         assertThat(page.section(fencing.heading)).isNotEmpty();
         return new GettingStarted(page.commands().stream()
                 .filter(command -> isStep(command) || command.heading().equals(fencing.heading))
+                .map(GettingStarted::expectingItsStatus)
                 .map(command -> nodes == 2 ? command.forTwoNodes() : command)
                 .flatMap(command -> Stream.concat(Stream.of(command), after(command.line())
                         .map(line -> new Page.Command(command.heading(), "node", line, List.of())))).toList());
+    }
+
+    /** A drill that leaves before its own node is fenced exits with 5. */
+    private static Page.Command expectingItsStatus(Page.Command command) {
+        return command.printed().stream().noneMatch(line -> line.contains("is about to be fenced")) ? command
+                : new Page.Command(command.heading(), command.where(), command.line() + "; [ $? = 5 ]",
+                        command.printed());
     }
 
     private static Stream<String> after(String line) {

@@ -73,7 +73,8 @@ class GettingStartedTest {
         reader.follow(guide.steps("34567"));
         List<String> switched = machines.switched();
         // node1 has switched itself off, which its hypervisor cannot tell from a suspension.
-        assertThat(switched).startsWith("blade 2 off", "blade 2 on").endsWith("blade 1 on", "blade 1 off");
+        assertThat(switched).startsWith("blade 2 off", "blade 2 on", "blade 3 off", "blade 3 on", "blade 1 off",
+                "blade 1 on").endsWith("blade 1 on", "blade 1 off");
         assertThat(addressHolders()).containsExactly(machines.machine(3));
 
         var tasks = Page.of("administration.md");
