@@ -27,7 +27,7 @@ record FirstDrill(ClusterConfig config) {
         String test = "  * Test fencing: '" + COMMAND + "' resets each node in turn.";
         boolean guesses = config.cman().twoNode() && config.root().children("fence_daemon")
                 .allMatch(daemon -> daemon.attribute("race_delay").isEmpty());
-        return !guesses ? List.of(test) : List.of(test, "    Until that drill has timed the fence devices, a failover"
+        return !guesses ? List.of(test) : List.of(test, "    Without such a drill, which times the devices, a failover"
                 + " after a hang waits about 22 s longer than the token timeout.");
     }
 
