@@ -27,9 +27,12 @@ final class Namespace implements AutoCloseable {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
     private final Process keeper;
+    /** Read at once, since the keeper's number can go to a process of the machine after its end. */
+    private final Path network;
 
     private Namespace(Process keeper) {
         this.keeper = keeper;
+        network = network(keeper.toHandle()).orElseThrow();
     }
 
     /** Opens one, as root or in a user namespace; the test is skipped where the system allows neither. */
@@ -93,9 +96,11 @@ final class Namespace implements AutoCloseable {
     /** Ends whatever runs here: a test that failed may not have stopped what it started. */
     @Override
     public void close() {
-        network(keeper.toHandle()).ifPresent(here -> ProcessHandle.allProcesses()
-                .filter(process -> network(process).filter(here::equals).isPresent())
-                .forEach(ProcessHandle::destroyForcibly));
+        // The name of a network that has ended can go to that of another test.
+        if (keeper.isAlive()) {
+            ProcessHandle.allProcesses().filter(process -> network(process).filter(network::equals).isPresent())
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     private static Optional<Path> network(ProcessHandle process) {
