@@ -24,6 +24,7 @@ import org.quorate.cman.disk.RejoinMark;
 import org.quorate.cman.disk.StateMark;
 import org.quorate.cman.disk.VotingFile;
 import org.quorate.cman.group.GroupTransport;
+import org.quorate.cman.watchdog.AccessQueries;
 import org.quorate.cman.watchdog.WatchdogDevice;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.CoreLoop;
@@ -60,6 +61,7 @@ final class CmandLoop implements Closeable {
     private final StateMark mark;
     private final RejoinMark rejoin;
     private final WatchdogDevice watchdog;
+    private final AccessQueries access;
     private final IntConsumer readConfiguration;
     private final CoreLoop<Input, MembershipEffect> loop;
     private final DeferredOutput told = new DeferredOutput();
@@ -103,6 +105,7 @@ final class CmandLoop implements Closeable {
         this.mark = mark;
         this.rejoin = rejoin;
         this.watchdog = new WatchdogDevice(context.paths(), this::tell);
+        this.access = new AccessQueries(context.paths(), node, this::tell);
         this.readConfiguration = readConfiguration;
         this.loop = new CoreLoop<>("cmand", this::decide, this::carryOut, Clock.MONOTONIC);
     }
@@ -219,6 +222,7 @@ final class CmandLoop implements Closeable {
             case MembershipEffect.WakeAt(var when, var then) -> loop.wakeAt(when, new Input.Happened(then));
             case MembershipEffect.MarkState(var held) -> markState(held);
             case MembershipEffect.OfWatchdog operation -> watchdog.carryOut(operation);
+            case MembershipEffect.AskAccess(var methods) -> access.ask(methods);
             case MembershipEffect.RememberEpoch(var epoch) -> remember(epoch);
             case MembershipEffect.StoreRecords(var history, var ticket) -> {
                 records = history;

@@ -62,7 +62,8 @@ public final class ClusterReader {
             VoteRules.check(cman, cmanConfig, nodes, clusternodes, quorumDisk);
         }
         RingRules.check(cman, clusternodes, cmanConfig);
-        WatchdogConfig.read(cluster.child("fence_daemon"), totem.token(), cmanConfig.twoNode());
+        WatchdogConfig.read(cluster.child("fence_daemon"), totem.token(),
+                cmanConfig.twoNode() && !nodes.stream().allMatch(NodeConfig::isFencedByReservations));
         return new ClusterConfig(name, alias, version, cmanConfig, totem, nodes,
                 FenceConfig.of(cluster.child("fence_daemon")), fencing.devices(),
                 DlmConfig.of(cluster.child("dlm"), cluster.child("gfs_controld"), nodes),

@@ -44,6 +44,29 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
         return !methods.stream().allMatch(FenceMethod::needsPacemaker);
     }
 
+    /** Its methods that only cut it off from storage or a network, so that its processes and addresses stay. */
+    public List<FenceMethod> storageMethods() {
+        return methods.stream().filter(this::isLeftRunningBy).toList();
+    }
+
+    /** Whether it keeps running after a success of this method. */
+    public boolean isLeftRunningBy(FenceMethod method) {
+        return method.devices().stream().anyMatch(this::onlyCutsOff)
+                && method.devices().stream().allMatch(device -> device.isHeuristic() || onlyCutsOff(device));
+    }
+
+    /** A node that undoes a device's fencing by itself must be running, unless the agent is known to switch power. */
+    private boolean onlyCutsOff(FenceDevice device) {
+        return device.leavesRunning() || !device.switchesOutlet() && !device.callsSuspendedOff()
+                && unfence.stream().anyMatch(undoing -> undoing.name().equals(device.name()));
+    }
+
+    /** Whether it has storage methods, and all of them remove its key from the disks, which it can see for itself. */
+    public boolean isFencedByReservations() {
+        return !storageMethods().isEmpty() && storageMethods().stream()
+                .allMatch(method -> method.devices().stream().allMatch(FenceDevice::needsUnfencing));
+    }
+
     /** Whether the file gives it a number. */
     public boolean hasId() {
         return id > 0;

@@ -19,17 +19,21 @@ public record WatchdogConfig(String device, Duration timeout, Duration lease) {
     /** The watchdog of a cluster; empty unless {@code fence_daemon} names a device. */
     public static Optional<WatchdogConfig> of(ClusterConfig config) {
         var daemon = Section.of(config.root(), new Problems()).child("fence_daemon");
-        return read(daemon, config.totem().token(), config.cman().twoNode());
+        return read(daemon, config.totem().token(), false);
     }
 
-    /** Reads the section, and reports what is wrong with it. */
-    public static Optional<WatchdogConfig> read(Section daemon, Duration token, boolean twoNode) {
+    /**
+     * Reads the section, and reports what is wrong with it.
+     *
+     * @param undecided whether both nodes of a split pair would keep feeding, since no disk decides between them
+     */
+    public static Optional<WatchdogConfig> read(Section daemon, Duration token, boolean undecided) {
         var timeout = SchemaSection.of(daemon).time("watchdog_timeout");
         var device = daemon.text("watchdog");
         if (device.filter(path -> !path.startsWith("/") || !path.equals(path.strip())).isPresent()) {
             daemon.error("watchdog-path", "watchdog must be the path of a device", "set watchdog=\"/dev/watchdog\"");
         }
-        if (device.isPresent() && twoNode) {
+        if (device.isPresent() && undecided) {
             daemon.error("watchdog-two-node", "a watchdog cannot decide between two nodes with two_node",
                     "remove two_node, and add an arbiter or a quorum disk as the third vote");
         }

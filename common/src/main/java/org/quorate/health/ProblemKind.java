@@ -119,6 +119,9 @@ public enum ProblemKind {
             "The node could not rejoin after a restart. Copy /etc/cluster/authkey to it from another member."),
     NO_FENCING(Severity.WARNING, "{0} cannot be fenced",
             "If it fails, its services wait for a person. Add a fence method."),
+    STORAGE_FENCING_ONLY(Severity.WARNING, "Fencing would leave {0} running",
+            "If it fails, its services wait for a person. Set watchdog in the fence_daemon of cluster.conf, or add a"
+                    + " fence method that switches the power."),
     FENCE_DEVICE_FAILS(Severity.WARNING, "Fence device {1} could not fence {0}",
             "Repair the device, its settings or the network to it. Then test it from all nodes with `quorate check"
                     + " --now`."),

@@ -21,12 +21,14 @@ record SinglePoints(ClusterConfig config) {
     }
 
     private Stream<HealthProblem> fencing() {
-        if (WatchdogConfig.of(config).isPresent()) {
-            return Stream.empty();
-        }
+        boolean watchdog = WatchdogConfig.of(config).isPresent();
         var dependents = new TreeMap<String, List<String>>();
         for (var node : config.nodes()) {
+            if (watchdog && node.storageMethods().isEmpty()) {
+                continue;
+            }
             var methods = node.methods().stream().filter(FenceMethod::isAutomatic)
+                    .filter(method -> watchdog || !node.isLeftRunningBy(method))
                     .map(method -> method.devices().stream().map(FenceDevice::name).toList()).toList();
             methods.stream().limit(1).flatMap(List::stream).distinct()
                     .filter(device -> methods.stream().allMatch(method -> method.contains(device)))

@@ -22,6 +22,7 @@ public enum Remark {
     RACE("It competes with other services, and may stay down."),
 
     NO_METHOD("It has no automatic fence method."),
+    LEFT_RUNNING("Its fence methods only cut off its storage, and no watchdog would end its services."),
     BROKEN_DEVICE("Each of its fence methods has a device that failed its latest check."),
     NO_FENCE_DOMAIN("No remaining node is in the fence domain."),
     STILL_VICTIM("It has failed already, and is not fenced yet."),

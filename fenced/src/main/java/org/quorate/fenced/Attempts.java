@@ -25,6 +25,8 @@ final class Attempts {
         switch (effect) {
             case FenceEffect.Waiting waiting -> step(waiting.victim(), effect.line());
             case FenceEffect.Helpless(var victim) -> step(victim, "cluster.conf has no fence method for it");
+            case FenceEffect.LeftRunning(var victim) -> step(victim, "its fence methods only cut off its storage");
+            case FenceEffect.ReportCutOff cut -> step(cut.victim(), "its storage is cut off, but it may still run");
             case FenceEffect.RunMethod run ->
                     step(run.victim(), "attempt " + run.round() + " runs method " + run.level() + devicesOf(run));
             case FenceEffect.AllFailed all -> step(all.victim(),

@@ -220,6 +220,7 @@ final class FencedLoop implements Closeable {
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
+            case FenceEffect.ReportCutOff cut -> cman.tell(new CmanRequest.ReportCutOff(cut.node(), cut.through()));
             case FenceEffect.SayConfirmed(var message) -> cman.broadcastConfirmed(epoch, message);
             case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
@@ -237,7 +238,7 @@ final class FencedLoop implements Closeable {
             case Answer answer -> localRequests.answer(answer);
             case Refuse refusal -> localRequests.refuse(refusal);
             case FenceEffect.Waiting _, FenceEffect.Deferred _, FenceEffect.Helpless _, FenceEffect.MethodFailed _,
-                    FenceEffect.AllFailed _, FenceEffect.Silent _ -> {
+                    FenceEffect.AllFailed _, FenceEffect.Silent _, FenceEffect.LeftRunning _ -> {
                 // Their line is all there is to it.
             }
         }

@@ -104,6 +104,11 @@ final class ScenarioOptions {
         select(given, WatchdogScenario::of);
     }
 
+    @Option(names = "--storage", description = "Fencing takes the disks away and leaves the nodes running.")
+    void storage(boolean given) {
+        select(given, StorageScenario::of);
+    }
+
     @Option(names = "--orderly", description = "Watchdogs, with disks that stall and nodes that shut down in order.")
     void orderly(boolean given) {
         select(given, WatchdogScenario::orderly);

@@ -90,7 +90,7 @@ final class WatchdogScenario {
         return conf.replaceFirst("<cman", "<cman wait_for_all='1'");
     }
 
-    private static void drift(Site site, Chance chance) {
+    static void drift(Site site, Chance chance) {
         for (var node : site.nodes()) {
             node.clockRunsAt(rate(chance));
             node.watchdog().runsAt(rate(chance));

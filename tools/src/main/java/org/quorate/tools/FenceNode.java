@@ -180,6 +180,11 @@ public final class FenceNode {
                 action.reportTime(paths, hit, false);
                 noteProof(action.node(), hit.method());
             }
+            if (result == FenceAction.Result.CUT_OFF) {
+                err.println(action.node().name() + " is cut off from its storage, but may still run, so this releases"
+                        + " none of its services");
+                return FenceAction.Result.SUCCESS;
+            }
             return result;
         }
     }

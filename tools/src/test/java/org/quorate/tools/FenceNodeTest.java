@@ -146,6 +146,17 @@ class FenceNodeTest {
     }
 
     @Test
+    void doesNotReportAMethodThatLeavesTheNodeRunning() throws IOException {
+        Files.writeString(paths.clusterConf(), Files.readString(paths.clusterConf())
+                .replace("</fence></clusternode>", "</fence><unfence><device name='x'/></unfence></clusternode>"));
+        try (var cmand = new FakeCmand(paths, true)) {
+            assertThat(run("-m", "second", "node2.example.com")).isZero();
+            assertThat(err.text()).contains("releases none of its services").endsWith("success\n");
+            assertThat(cmand.asked()).isEmpty();
+        }
+    }
+
+    @Test
     void doesNotReportARebootWhereTheNodeMustStayOff() throws IOException {
         var epoch = new Epoch(5, List.of(), true, 1, 1, List.of(), List.of(),
                 List.of(new Victim(new NodeId(2), new NodeName("node2.example.com"), 5)), List.of(),

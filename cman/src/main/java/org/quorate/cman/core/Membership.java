@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
@@ -35,6 +36,7 @@ import org.quorate.cman.core.state.MembershipEvent.LeaveOverdue;
 import org.quorate.cman.core.state.MembershipEvent.Received;
 import org.quorate.cman.core.state.MembershipEvent.ShutdownOverdue;
 import org.quorate.cman.core.state.MembershipEvent.ViewInstalled;
+import org.quorate.cman.core.watchdog.AccessLease;
 import org.quorate.cman.core.watchdog.Confirmations;
 import org.quorate.cman.core.watchdog.DiskMastery;
 import org.quorate.cman.core.watchdog.MembershipLease;
@@ -88,10 +90,11 @@ public final class Membership {
     public Membership(LocalIdentity self, Settings settings) {
         me = new LocalMember(self, settings);
         var mastery = new DiskMastery();
-        confirmations = new Confirmations(me, mastery);
+        var access = new AccessLease(me);
+        confirmations = new Confirmations(me, mastery, access);
         lease = new MembershipLease(me);
-        watchdog = new WatchdogGuard(me, confirmations);
-        resets = new ResetWaits(me, confirmations);
+        watchdog = new WatchdogGuard(me, confirmations, access);
+        resets = new ResetWaits(me, confirmations, access);
         disk = new DiskLease(me, mastery);
         diskWait = new DiskWait(me);
         mergeWait = new MergeWait(me);
@@ -181,6 +184,7 @@ public final class Membership {
             case MembershipEvent.WatchdogDue() -> beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
             case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
+            case MembershipEvent.AccessTold(var access) -> watchdog.accessTold(access, now);
             case MembershipEvent.ResetDue(), MembershipEvent.NewsDue() -> List.<MembershipEffect>of();
         });
         follow(effects, () -> watchdog.follow(now));
@@ -441,6 +445,8 @@ public final class Membership {
             case CmanRequest.Send send -> requests.send(asked, send);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);
+            case CmanRequest.ReportCutOff report ->
+                    Stream.concat(resets.cutOff(report, now).stream(), Stream.of(ClientRequests.done(asked))).toList();
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),
                     StatusReports.status(me, waiting, departing.underWay(), requests.subscribers(), watchdog,

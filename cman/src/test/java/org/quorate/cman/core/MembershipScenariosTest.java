@@ -27,10 +27,12 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
+import org.quorate.cman.core.quorum.StorageFencing;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.time.Moment;
 
 /**
@@ -181,6 +183,8 @@ class MembershipScenariosTest {
                 case "disk-hangs" -> cluster.hangDisk(number(words, 1));
                 case "watchdog-busy" -> cluster.busyWatchdogs().add(number(words, 1));
                 case "watchdog-free" -> cluster.busyWatchdogs().remove(number(words, 1));
+                case "access" -> cluster.post(cluster.node(number(words, 1)), new MembershipEvent.AccessTold(
+                        MembershipEvent.Access.valueOf(words[2])));
                 case "last-feeds" -> cluster.lastFeeds().forEach((n, when) -> told.add(new SimulatedCluster.Told(n,
                         new MembershipEffect.Warn("last fed at " + Moment.START.until(when).toMillis() + " ms"))));
                 case "quorum-disk-cycle" -> cycle(number(words, 1));
@@ -237,7 +241,14 @@ class MembershipScenariosTest {
                     given.getOrDefault("wait_for_all", "0").equals("1"),
                     new Settings.Disk(Integer.parseInt(given.getOrDefault("disk", "0")), Duration.ofSeconds(18)),
                     given.containsKey("last_node_standing"), watchdog, watchdog.isPresent()
-                            && !given.containsKey("fence_devices")));
+                            && !given.containsKey("fence_devices"), storage(s.nodes(), twoNode)));
+        }
+
+        /** With {@code storage}, each node has one fence method, which leaves it running. */
+        private StorageFencing storage(List<ConfiguredNode> nodes, boolean twoNode) {
+            return !given.containsKey("storage") ? StorageFencing.NONE
+                    : new StorageFencing(nodes.stream().map(ConfiguredNode::name).toList(),
+                            twoNode ? List.of(new FenceMethod("disks", List.of())) : List.of());
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */
@@ -270,6 +281,8 @@ class MembershipScenariosTest {
                         Integer.parseInt(words[3]), words[4].getBytes(StandardCharsets.US_ASCII));
                 case "reports" -> new CmanRequest.ReportFenced(new NodeId(Integer.parseInt(words[1])),
                         Long.parseLong(words[2]), words[3]);
+                case "cuts-off" ->
+                        new CmanRequest.ReportCutOff(new NodeId(Integer.parseInt(words[1])), Long.parseLong(words[2]));
                 case "answers" -> new CmanRequest.AnswerShutdown(Long.parseLong(words[1]), words[2].equals("yes"));
                 case "leave" -> new CmanRequest.Leave(Arrays.asList(words).contains("force"),
                         Arrays.asList(words).contains("remove"));

@@ -87,7 +87,8 @@ class OneQuorumPropertiesTest {
 
     private static Settings with(Settings s, int version, int expected) {
         return new Settings(version, s.nodes(), s.votes(), expected, s.twoNode(), s.cleanStart(), s.shutdownTimeout(),
-                s.devicePoll(), s.exchangeRetry(), s.silence(), s.waitForAll(), s.disk(), false, s.watchdog(), false);
+                s.devicePoll(), s.exchangeRetry(), s.silence(), s.waitForAll(), s.disk(), false, s.watchdog(), false,
+                s.storage());
     }
 
     private void connect(int one, int other) {

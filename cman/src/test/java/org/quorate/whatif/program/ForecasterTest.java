@@ -38,17 +38,18 @@ import org.quorate.whatif.model.ServiceModel;
 
 /** Quorum and fencing in predictions, by cmand's rules. */
 class ForecasterTest {
-    /** A digit for each node's votes, and the device pdu; or m for fence_manual, k for fence_kdump, - for none. */
+    /** A digit for a node's votes, with the device pdu; or m, k or s for fence_manual, kdump or scsi; - for none. */
     private static ClusterConfig config(String nodes, String sections) throws IOException {
         var text = new StringBuilder("<cluster name='c' config_version='1'>" + sections + "<clusternodes>");
         for (int id = 1; id <= nodes.length(); id++) {
             char node = nodes.charAt(id - 1);
             text.append("<clusternode name='n%d' nodeid='%d' votes='%s'><fence>%s</fence></clusternode>".formatted(id,
                     id, Character.isDigit(node) ? node : '1', node == '-' ? "" : "<method name='1'><device name='"
-                            + (node == 'm' ? "hand" : node == 'k' ? "dump" : "pdu")
+                            + (node == 'm' ? "hand" : node == 'k' ? "dump" : node == 's' ? "disks" : "pdu")
                             + "' port='" + id + node + "'/></method>"));
         }
         return ClusterConfig.read((text + "</clusternodes><fencedevices><fencedevice name='pdu' agent='fence_apc'/>"
+                + "<fencedevice name='disks' agent='fence_scsi'/>"
                 + "<fencedevice name='dump' agent='fence_kdump'/>"
                 + "<fencedevice name='hand' agent='fence_manual'/></fencedevices></cluster>").getBytes(UTF_8))
                 .orRefuse("test");
@@ -98,6 +99,10 @@ class ForecasterTest {
             1-    | <cman two_node='1' expected_votes='1'/>   | 2    | warning 1/1 NO_METHOD LAST_TWO
             1-    | <cman two_node='1' expected_votes='1'/>   | 2c   | ok 1/1
             11m   | ""                                        | 3    | warning 2/2 NO_METHOD
+            sss   | ""                                        | 3    | warning 2/2 LEFT_RUNNING
+            sss   | <fence_daemon watchdog='/dev/watchdog'/>  | 3    | ok 2/2
+            ss    | <cman two_node='1' expected_votes='1'/>   | 2    | warning 1/1 LEFT_RUNNING LAST_TWO
+            ss    | <cman two_node='1' expected_votes='1'/><fence_daemon watchdog='/w'/> | 2 | ok 1/1 LAST_TWO
             ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 3    | ok 2/2
             ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 23   | critical 1/2
             ---   | <fence_daemon watchdog='/dev/watchdog'/>  | 23c  | ok 1/1
@@ -157,6 +162,7 @@ class ForecasterTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             # nodes | sections | finding           | fate    | reason      | problems
             111     | ""       |                   | MOVES   |             |
+            11s     | ""       |                   | MOVES   |             | storage-fencing-only n3
             11k     | ""       |                   | MOVES   |             | no-fencing n3
             1-m     | ""       |                   | MOVES   |             | no-fencing n2; no-fencing n3
             ---     | <fence_daemon watchdog='/w'/> | | MOVES |            | no-fencing n2; no-fencing n3

@@ -61,6 +61,11 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
         return agentName().equals("fence_kdump");
     }
 
+    /** Whether the agent switches nothing, and only lets its method fail on a node that should not fence. */
+    public boolean isHeuristic() {
+        return agentName().startsWith("fence_heuristics_");
+    }
+
     /** Whether a node has no access to its disks until {@code unfence} has registered its key with them. */
     public boolean needsUnfencing() {
         return List.of("fence_mpath", "fence_scsi").contains(agentName());

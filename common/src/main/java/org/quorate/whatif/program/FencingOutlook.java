@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
@@ -24,12 +25,17 @@ record FencingOutlook(Observation seen, List<String> unarmed) {
 
     /** Why the remaining members could not fence a node. */
     Optional<Remark> obstacle(String node, Voters remaining) {
-        if (WatchdogConfig.of(seen.config()).isPresent() && !unarmed.contains(node) && !remaining.takingOver()) {
+        boolean armed = WatchdogConfig.of(seen.config()).isPresent() && !unarmed.contains(node);
+        var storage = seen.config().node(node).map(NodeConfig::storageMethods).orElse(List.of());
+        if (armed && storage.isEmpty() && !remaining.takingOver()) {
             return Optional.empty();
         }
-        var methods = methods(seen.config(), node).filter(FenceMethod::isAutomatic).toList();
+        // The only takeover in which a watchdog counts is the race of a pair.
+        boolean resets = armed && (!remaining.takingOver() || seen.config().cman().twoNode());
+        var methods = methods(seen.config(), node).filter(FenceMethod::isAutomatic)
+                .filter(method -> resets || !storage.contains(method)).toList();
         if (methods.isEmpty()) {
-            return Optional.of(Remark.NO_METHOD);
+            return Optional.of(storage.isEmpty() ? Remark.NO_METHOD : Remark.LEFT_RUNNING);
         }
         if (methods.stream().allMatch(method -> method.devices().stream().anyMatch(one -> isBroken(node, one)))) {
             return Optional.of(Remark.BROKEN_DEVICE);

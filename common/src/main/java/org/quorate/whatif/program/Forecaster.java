@@ -61,9 +61,10 @@ final class Forecaster {
                 scenarios.stream().map(scenario -> predict(scenario, services)).toList());
     }
 
-    /** Whether neither a method nor a watchdog would fence a node, even if quorum held without it. */
-    boolean lacksFencing(String node) {
-        return fencing.obstacle(node, before.without(List.of(node), false)).equals(Optional.of(Remark.NO_METHOD));
+    /** The reason, if neither a method nor a watchdog would fence a node even if quorum held without it. */
+    Optional<Remark> lackOfFencing(String node) {
+        return fencing.obstacle(node, before.without(List.of(node), false))
+                .filter(why -> why == Remark.NO_METHOD || why == Remark.LEFT_RUNNING);
     }
 
     private int spareNodes(boolean diskFails) {

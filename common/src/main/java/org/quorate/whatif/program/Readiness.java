@@ -45,8 +45,8 @@ public final class Readiness {
         var predictions = seen.epoch().names().parallelStream()
                 .map(node -> forecaster.predict(new Scenario(List.of(node.name()), false, false), services)).toList();
         var problems = new ArrayList<HealthProblem>();
-        seen.config().nodeNames().stream().filter(forecaster::lacksFencing)
-                .forEach(node -> problems.add(ProblemKind.NO_FENCING.ofNode(node)));
+        seen.config().nodeNames().forEach(node -> forecaster.lackOfFencing(node).ifPresent(why -> problems.add(
+                (why == Remark.NO_METHOD ? ProblemKind.NO_FENCING : ProblemKind.STORAGE_FENCING_ONLY).ofNode(node))));
         // A member that cannot store its record is the cause, and has a problem of its own.
         nodesOf(predictions, one -> !one.votes().quorate() && !one.notes().contains(Remark.CANNOT_RECORD.text()))
                 .ifPresent(nodes -> problems.add(ProblemKind.NO_SPARE_VOTE.ofCluster(nodes)));

@@ -37,8 +37,9 @@ final class ConfirmedDevices {
         }
     }
 
-    /** Whether the first method that the node has now is the one that said "on". */
+    /** Whether the first method that the node has now is the one that said "on", and speaks of its power. */
     boolean has(FencePolicy policy, NodeName node) {
-        return policy.node(node).filter(one -> one.firstMethod().equals(methods.get(node))).isPresent();
+        return policy.node(node).filter(one -> one.firstMethod().equals(methods.get(node))).isPresent()
+                && !policy.leavesRunning(node, 1);
     }
 }

@@ -2,7 +2,9 @@ package org.quorate.fenced.core;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
@@ -38,10 +40,14 @@ final class VictimProgress {
     long turn;
     /** The method that runs; only in stage RUNNING. */
     long attempt;
+    /** Whether that method leaves the victim running, by the configuration at its start. */
+    boolean cutsStorage;
     /** The epoch in which the successful or present attempt began. */
     long through;
     /** The position of the method that runs or ran last in this {@link #round}, from 1; 0 before the first. */
     int level;
+    /** The epoch in which this node began its last successful storage fencing of the victim; 0 for none. */
+    long storageCutIn;
     /** The pass over all methods, from 1; grows with each failed pass, here or on another node. */
     int round = 1;
     /** Whether it was told that there is no method. */
@@ -97,6 +103,20 @@ final class VictimProgress {
 
     NodeId node() {
         return victim.id();
+    }
+
+    /** The first method after this one that can still achieve something. */
+    OptionalInt methodAfter(int last, DomainView view) {
+        boolean cuts = view.mayCutStorage() && storageCutIn < victim.failedAt();
+        return IntStream.rangeClosed(last + 1, view.policy().lastLevelOf(victim.name()))
+                .filter(next -> cuts || !view.policy().leavesRunning(victim.name(), next)).findFirst();
+    }
+
+    /** No method is left to try; a change of the configuration or a later failure may give it one. */
+    void rest() {
+        stage = Stage.WAITING;
+        level = 0;
+        workedOnSince = Optional.empty();
     }
 
     /** How long the victim is left alone at first; negative: for ever. */

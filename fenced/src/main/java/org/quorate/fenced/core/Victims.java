@@ -212,11 +212,12 @@ final class Victims {
 
     private void claim(DomainView view, Claims claims, VictimProgress progress, List<FenceEffect> todo) {
         var holder = claims.holder(progress.node());
-        if (holder.isPresent()) {
+        // This node's own claim is on its way back if its last method has just cut off the storage.
+        if (holder.filter(node -> !node.equals(view.self()) || progress.storageCutIn == 0).isPresent()) {
             defer(view, progress, holder, todo);
-        } else if (view.policy().lastLevelOf(progress.victim.name()) == 0) {
+        } else if (progress.methodAfter(0, view).isEmpty()) {
             sayHelpless(view, progress, todo);
-        } else {
+        } else if (holder.isEmpty()) {
             progress.turn = turns.getAsLong();
             sendClaim(progress, todo);
         }
@@ -241,7 +242,11 @@ final class Victims {
         if (!progress.helplessSaid) {
             progress.helplessSaid = true;
             // cmand says whether it can wait for the victim's watchdog; it cannot in a takeover.
-            if (!view.policy().watchdog() || view.epoch().takeover().underWay()) {
+            if (view.policy().lastLevelOf(progress.victim.name()) > 0) {
+                if (!view.policy().watchdog() || !view.mayCutStorage()) {
+                    todo.add(new FenceEffect.LeftRunning(progress.victim.name()));
+                }
+            } else if (!view.policy().watchdog() || view.epoch().takeover().underWay()) {
                 todo.add(new Helpless(progress.victim.name()));
             }
         }
@@ -258,19 +263,28 @@ final class Victims {
             return true;
         }
         progress.through = view.epoch().number();
-        if (progress.level > 0 && progress.level < view.policy().lastLevelOf(progress.victim.name())) {
-            run(progress, progress.level + 1, Reason.METHOD_FAILED, todo);
+        var next = progress.methodAfter(progress.level, view);
+        if (progress.level > 0 && next.isPresent()) {
+            boolean cut = progress.cutsStorage && progress.storageCutIn >= progress.victim.failedAt();
+            run(view, progress, next.getAsInt(), cut ? Reason.LEFT_RUNNING : Reason.METHOD_FAILED, todo);
             return true;
+        }
+        var first = progress.methodAfter(0, view);
+        if (first.isEmpty()) {
+            // The configuration has changed since the claim. The caller gives it back.
+            progress.rest();
+            return false;
         }
         if (progress.stranger.filter(StrangerWait::isLimited).isPresent() && progress.round == 1
                 && !progress.calledOff) {
             heardNodes.cutting(todo);
         }
-        run(progress, 1, progress.round == 1 ? progress.why : Reason.AGAIN, todo);
+        run(view, progress, first.getAsInt(), progress.round == 1 ? progress.why : Reason.AGAIN, todo);
         return true;
     }
 
-    private void run(VictimProgress progress, int level, Reason why, List<FenceEffect> todo) {
+    private void run(DomainView view, VictimProgress progress, int level, Reason why, List<FenceEffect> todo) {
+        progress.cutsStorage = view.policy().leavesRunning(progress.victim.name(), level);
         progress.stage = Stage.RUNNING;
         progress.deferredTo = Optional.empty();
         progress.level = level;
@@ -289,7 +303,9 @@ final class Victims {
         }
         var progress = running.get();
         assert view.epoch().mayFence() : "an agent runs without quorum";
-        if (success) {
+        if (success && progress.cutsStorage) {
+            storageCut(view, progress, now, todo);
+        } else if (success) {
             todo.add(new ReportFenced(progress.node(), progress.victim.name(), progress.through, "agent",
                     Reason.BY_AGENT, Integer.toString(progress.level)));
             progress.cutOff(progress.through);
@@ -300,10 +316,24 @@ final class Victims {
         }
     }
 
+    /** The victim still runs, so the methods that switch its power follow as after a failure. */
+    private void storageCut(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
+        progress.storageCutIn = progress.through;
+        todo.add(new FenceEffect.ReportCutOff(progress.node(), progress.victim.name(), progress.through,
+                progress.level, view.policy().watchdog()));
+        if (progress.methodAfter(0, view).isPresent()) {
+            nextAfterFailure(view, progress, now, todo);
+        } else {
+            progress.rest();
+            sayHelpless(view, progress, todo);
+            todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, false)));
+        }
+    }
+
     private void nextAfterFailure(DomainView view, VictimProgress progress, Moment now, List<FenceEffect> todo) {
         if (progress.resumesWait(view.policy(), now)) {
             waitAgain(view, progress, Reason.OFF_IN_DOUBT, now, todo);
-        } else if (progress.level >= view.policy().lastLevelOf(progress.victim.name())) {
+        } else if (progress.methodAfter(progress.level, view).isEmpty()) {
             int round = progress.round;
             int level = progress.level;
             var next = progress.failed(view.policy(), now, true);

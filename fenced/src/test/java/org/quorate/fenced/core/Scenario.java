@@ -154,7 +154,7 @@ final class Scenario {
             var switching = new TreeMap<Integer, String>();
             IntStream.rangeClosed(listens ? 2 : 1, methods).forEach(level -> switching.put(level, plug(first, level)));
             nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, words.containsKey("suspends"),
-                    listens, switching));
+                    listens, switching, ids(words, "storage").stream().map(NodeId::number).toList()));
         }
         var written = words.getOrDefault("race_delay", "5000");
         return new FencePolicy(millis(words, "post_join_delay", "6000"), millis(words, "post_fail_delay", "0"),

@@ -26,6 +26,7 @@ import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.LocalIdentity;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.cman.core.state.MembershipEvent.Access;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.ClusterConfig;
 import org.quorate.simulation.network.GroupMember;
@@ -303,6 +304,9 @@ public final class Cmand implements GroupMember.Listener {
             case MembershipEffect.ArmWatchdog(var config) -> opened(node.watchdog().open(config.timeout(), true));
             case MembershipEffect.FeedWatchdog() -> node.watchdog().feed(this);
             case MembershipEffect.DisarmWatchdog _ -> node.watchdog().disarm();
+            case MembershipEffect.AskAccess _ -> node.site().reservations().ask(process, node.machine().id(),
+                    present -> on(new MembershipEvent.AccessTold(present ? Access.KEPT : Access.LOST)),
+                    () -> on(new MembershipEvent.AccessTold(Access.UNKNOWN)));
             case MembershipEffect.Warn _ -> { }
         }
     }

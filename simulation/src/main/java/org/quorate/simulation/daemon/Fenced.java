@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
@@ -91,7 +92,7 @@ final class Fenced {
         }
         node.config().node(other.name()).map(FencePolicy.Node::of).filter(one -> one.methods() > 0).ifPresent(one -> {
             var began = node.now();
-            node.site().fences().ask(process, node.site().machineOf(other), power -> {
+            ask(other, power -> {
                 on(new FenceEvent.MethodChecked(other, one.firstMethod(), power));
                 var needed = power == Power.UNKNOWN ? StatusCheck.UNTIMED_ORDER
                         : began.until(node.now()).multipliedBy(StatusCheck.QUERIES_PER_ORDER);
@@ -197,12 +198,31 @@ final class Fenced {
                 .map(one -> one.switching().get(run.level()));
         var began = node.now();
         var order = new FenceDevices.Order(target, run.level(), devices(run), hold, run.ifOff());
-        agents.put(run.attempt(), node.site().fences().run(process, order, result -> {
+        Consumer<FenceDevices.Result> ended = result -> {
             agents.remove(run.attempt());
             on(new FenceEvent.MethodEnded(run.attempt(), result.success(), result.line()));
             method.filter(_ -> result.success() && result.cutRunning()).ifPresent(timed -> on(new FenceEvent
                     .MethodTimed(new MethodTime(run.victim().name(), timed, began.until(node.now()).toMillis()))));
-        }));
+        };
+        agents.put(run.attempt(), cutsStorage(run.victim(), run.level())
+                ? node.site().reservations().remove(process, target, ended)
+                : node.site().fences().run(process, order, ended));
+    }
+
+    private boolean cutsStorage(NodeName victim, int level) {
+        return node.config().node(victim.name()).stream().flatMap(one -> one.methods().stream()).skip(level - 1L)
+                .limit(1).anyMatch(Reservations::areUsedBy);
+    }
+
+    /** The status query of a node's first method. */
+    private void ask(NodeName other, Consumer<Power> answer) {
+        var machine = node.site().machineOf(other);
+        if (cutsStorage(other, 1)) {
+            node.site().reservations().ask(process, machine, present -> answer.accept(present ? Power.ON : Power.OFF),
+                    () -> answer.accept(Power.UNKNOWN));
+        } else {
+            node.site().fences().ask(process, machine, answer);
+        }
     }
 
     private void store(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times) {
@@ -215,8 +235,8 @@ final class Fenced {
             case FenceEffect.SwitchOn(var name) -> Optional.ofNullable(held.remove(name))
                     .ifPresent(boot -> node.site().fences().release(process, node.site().machineOf(name), boot));
             case FenceEffect.LeaveOff(var names) -> names.forEach(held::remove);
-            case FenceEffect.AskPower ask -> node.site().fences().ask(process, node.site().machineOf(ask.victim()),
-                    power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
+            case FenceEffect.AskPower ask ->
+                    ask(ask.victim(), power -> on(new FenceEvent.PowerTold(ask.attempt(), power)));
             case FenceEffect.ReportOff(var silent) -> cman.tell(new CmanRequest.ReportOff(silent.name()));
             case FenceEffect.Remember(var count) -> store(count, stored().confirmed(), stored().times());
             case FenceEffect.RememberDevices(var confirmed) ->
@@ -230,6 +250,7 @@ final class Fenced {
             }
             case FenceEffect.ReportFenced report -> cman.tell(new CmanRequest.ReportFenced(
                     report.node(), report.through(), report.how()));
+            case FenceEffect.ReportCutOff cut -> cman.tell(new CmanRequest.ReportCutOff(cut.node(), cut.through()));
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(
                     DomainView.GROUP, epoch.number(), 0, node.site().pack(word)));
             case FenceEffect.SayConfirmed(var word) -> cman.tell(new CmanRequest.SendConfirmed(
@@ -242,7 +263,7 @@ final class Fenced {
             case FenceEffect.Answer(var ask, var reply) -> answered(ask, reply);
             case FenceEffect.Refuse _, FenceEffect.Waiting _, FenceEffect.Deferred _,
                     FenceEffect.Helpless _, FenceEffect.MethodFailed _, FenceEffect.AllFailed _,
-                    FenceEffect.Silent _ -> { }
+                    FenceEffect.Silent _, FenceEffect.LeftRunning _ -> { }
         }
     }
 }

@@ -254,6 +254,7 @@ public final class SimulatedNode {
             say("cmand", "not started: cluster.conf does not have this node");
             return;
         }
+        site.reservations().register(machine.id());
         cmand = Optional.of(new Cmand(this, machine.start("cmand")));
         cmand.get().process().whenEnded(() ->
                 machine.process("init").ifPresent(init -> new Rejoin(this, init).begin()));

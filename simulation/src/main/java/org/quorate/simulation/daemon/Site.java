@@ -44,6 +44,7 @@ public final class Site {
     private final PeerConnections<PeerEnvelope> lockPeers;
     private final RunningResources resources;
     private final FenceDevices fences;
+    private final Reservations reservations;
     private final ServiceAgents agents;
     private final NodeLacks lacks = new NodeLacks();
     private final List<ManagerWatcher> managerWatchers = new ArrayList<>();
@@ -70,6 +71,7 @@ public final class Site {
         lockPeers = new PeerConnections<>(links);
         resources = new RunningResources(world);
         fences = new FenceDevices(world);
+        reservations = new Reservations(world);
         agents = new ServiceAgents(world, resources);
         chance = world.chance().branch();
         disk = QuorumDiskConfig.of(config).map(_ -> new SimulatedDisk(world));
@@ -194,6 +196,11 @@ public final class Site {
     /** Power switches that fence agents use. */
     public FenceDevices fences() {
         return fences;
+    }
+
+    /** The nodes' keys on the shared disks. */
+    public Reservations reservations() {
+        return reservations;
     }
 
     /** The agents of services. */

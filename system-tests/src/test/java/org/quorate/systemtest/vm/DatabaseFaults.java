@@ -112,7 +112,7 @@ abstract class DatabaseFaults {
     @Order(6)
     void fenceScsiKeepsAPausedMachineOffTheDisk() {
         int owner = owner();
-        cluster.update(VirtualCluster.WITH_ARBITER, VirtualCluster.BY_DISK, recipe.block("xml"));
+        cluster.update(VirtualCluster.WITH_WATCHDOG, VirtualCluster.BY_DISK, recipe.block("xml"));
         site.sh(owner, "fence_node -U");
         NODES.stream().filter(node -> node != owner).forEach(node -> site.sh(node, "fence_node -U"));
 

@@ -13,6 +13,7 @@ import org.quorate.systemtest.kit.Page;
 record VirtualCluster(VirtualSite site) {
     static final String PAIR = "<cman transport='udpu' two_node='1' expected_votes='1'/>";
     static final String WITH_ARBITER = "<cman transport='udpu'/><quorumd arbiter='192.168.100.1'/>";
+    static final String WITH_WATCHDOG = WITH_ARBITER + "<fence_daemon watchdog='/dev/watchdog' watchdog_timeout='15'/>";
     static final String BY_BOARD =
             "<fence><method name=\"power\"><device name=\"board\" ip=\"192.168.100.12#\"/></method></fence>";
     static final String BY_DISK = "<fence><method name=\"storage\"><device name=\"disk\"/></method></fence>"
@@ -66,8 +67,7 @@ record VirtualCluster(VirtualSite site) {
         String key = site.ask("env", root, program, "add", "shop").text();
         site.everywhere(node -> site.sh(node, "umask 077; echo '" + key + "' > /etc/cluster/arbiter.key"));
         site.begin("env", root, program, "serve");
-        update(WITH_ARBITER + "<fence_daemon watchdog='/dev/watchdog' watchdog_timeout='15'/>" + sections, "",
-                services);
+        update(WITH_WATCHDOG + sections, "", services);
         site.everywhere(node -> site.await("it is armed, and has the arbiter's vote",
                 () -> site.sh(node, "cman_tool status").matches("(?s).*Quorum device votes: 1.*Watchdog.*")));
     }

@@ -31,6 +31,8 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
     public enum Result {
         /** Done. */
         SUCCESS(0),
+        /** Done by a method that leaves the node running, which settles no failure. */
+        CUT_OFF(0),
         /** Not done. */
         FAILED(1),
         /** Nothing is configured for the node. */
@@ -115,7 +117,7 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
                 hit.accept(new Hit(method, run));
             }
             if (outcome.success()) {
-                return Result.SUCCESS;
+                return node.isLeftRunningBy(node.methods().get(method)) ? Result.CUT_OFF : Result.SUCCESS;
             }
         }
         return methods.isEmpty() ? Result.UNDEFINED : Result.FAILED;

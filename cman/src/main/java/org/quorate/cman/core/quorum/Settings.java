@@ -31,6 +31,7 @@ import org.quorate.config.WatchdogConfig;
  * @param lastNodeStanding whether nodes that left or are fenced lose their votes
  * @param watchdog        the watchdog; empty without one
  * @param reliesOnWatchdog whether some node has no fence method besides
+ * @param storage         the fence methods that leave a node running
  */
 public record Settings(
         int version,
@@ -47,7 +48,8 @@ public record Settings(
         Disk disk,
         boolean lastNodeStanding,
         Optional<WatchdogConfig> watchdog,
-        boolean reliesOnWatchdog) {
+        boolean reliesOnWatchdog,
+        StorageFencing storage) {
     /** After which a missing message is asked for, unless a test says otherwise. */
     public static final Duration EXCHANGE_RETRY = Duration.ofMillis(200);
 
@@ -62,7 +64,7 @@ public record Settings(
     public Settings(int version, List<ConfiguredNode> nodes, int votes, int expectedVotes, boolean twoNode,
             boolean cleanStart, Duration shutdownTimeout, Duration devicePoll, Duration exchangeRetry) {
         this(version, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll, exchangeRetry,
-                silence(devicePoll), false, Disk.NONE, false, Optional.empty(), false);
+                silence(devicePoll), false, Disk.NONE, false, Optional.empty(), false, StorageFencing.NONE);
     }
 
     /** The settings that a cluster.conf gives one of its nodes. */
@@ -75,19 +77,20 @@ public record Settings(
         return new Settings(config.version(), nodes, node.votes(), cman.expectedVotes(), cman.twoNode(),
                 config.cleanStartApplies(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
                 silence(config.totem().token()), cman.waitForAll(), Disk.of(config), cman.lastNodeStanding(),
-                WatchdogConfig.of(config), WatchdogConfig.isReliedOn(config));
+                WatchdogConfig.of(config), WatchdogConfig.isReliedOn(config), StorageFencing.of(config, node));
     }
 
     /** The same as those of another version of cluster.conf. */
     public Settings withVersion(int newVersion) {
         return new Settings(newVersion, nodes, votes, expectedVotes, twoNode, cleanStart, shutdownTimeout, devicePoll,
-                exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog);
+                exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog, storage);
     }
 
     /** The same with other votes, as options of {@code cman_tool join} give them. */
     public Settings withVotes(int newVotes, int newExpectedVotes, boolean newTwoNode) {
         return new Settings(version, nodes, newVotes, newExpectedVotes, newTwoNode, cleanStart, shutdownTimeout,
-                devicePoll, exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog);
+                devicePoll, exchangeRetry, silence, waitForAll, disk, lastNodeStanding, watchdog, reliesOnWatchdog,
+                storage);
     }
 
     /** How long a member may say nothing in an exchange: the token timeout, but no less than views may differ. */

@@ -1,5 +1,6 @@
 package org.quorate.cman.core.state;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanReply;
@@ -7,6 +8,7 @@ import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
@@ -132,6 +134,9 @@ public sealed interface MembershipEffect {
             return "disarming the watchdog: " + why;
         }
     }
+
+    /** Asks these fence methods for the status of this node; answered with {@link MembershipEvent.AccessTold}. */
+    record AskAccess(List<FenceMethod> methods) implements MembershipEffect {}
 
     /**
      * Worth a warning.

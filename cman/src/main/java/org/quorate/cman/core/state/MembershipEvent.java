@@ -108,6 +108,12 @@ public sealed interface MembershipEvent {
     /** The watchdog's lease is to be renewed, and the device fed. */
     record WatchdogDue() implements MembershipEvent {}
 
+    /** This node's fence methods have answered {@link MembershipEffect.AskAccess}. */
+    record AccessTold(Access access) implements MembershipEvent {}
+
+    /** A node's access to its shared disks. */
+    enum Access { KEPT, LOST, UNKNOWN }
+
     /** The watchdog of a victim may have reset it. */
     record ResetDue() implements MembershipEvent {}
 

@@ -26,6 +26,7 @@ import org.quorate.time.Moment;
 public final class Confirmations {
     private final LocalMember me;
     private final DiskMastery disk;
+    private final AccessLease access;
     private final UnbrokenMemberships memberships = new UnbrokenMemberships();
     /** The members of the agreement whose record this node began to store last. They may be in no epoch with it yet. */
     private List<NodeReport> storingWith = List.of();
@@ -37,10 +38,13 @@ public final class Confirmations {
     private Optional<Moment> receivedFromDisk = Optional.empty();
     /** When this node last confirmed each other one. */
     private final TreeMap<NodeName, Moment> given = new TreeMap<>();
+    /** The peer whose storage this node has cut off in a race; empty once it is no victim of that race. */
+    private Optional<NodeName> withheldFrom = Optional.empty();
     /** The first event of this cmand. An earlier cmand of this node may have confirmed anybody until then. */
     private Optional<Moment> started = Optional.empty();
 
-    public Confirmations(LocalMember me, DiskMastery disk) {
+    public Confirmations(LocalMember me, DiskMastery disk, AccessLease access) {
+        this.access = access;
         this.me = me;
         this.disk = disk;
         memberships.stores(me.voting().history());
@@ -88,9 +92,15 @@ public final class Confirmations {
         }
     }
 
+    /** Confirms this peer no more, or all again. A race stores no record that would end the loser's lease. */
+    void withholdFrom(Optional<NodeName> peer) {
+        withheldFrom = peer;
+    }
+
     /** Answers whatever this node's own settings are, as an update does not reach all nodes at once. */
     public List<MembershipEffect> answer(Peer from, CmanMessage.AskConfirmation asked, Moment now) {
-        if (from.equals(me.self().peer()) || !memberships.confirm(asked)) {
+        if (from.equals(me.self().peer()) || !memberships.confirm(asked)
+                || withheldFrom.equals(Optional.of(asked.node()))) {
             return List.of();
         }
         given.put(asked.node(), now);
@@ -116,6 +126,15 @@ public final class Confirmations {
      * needs none during its first lease: it cannot have formed earlier, and no wait for this node counts from before.
      */
     boolean holdLease(Duration lease, Moment now) {
+        return holdLease(lease, access.holds(lease, now), now);
+    }
+
+    /** The same without the disks of a pair. */
+    boolean holdByVotes(Duration lease, Moment now) {
+        return holdLease(lease, false, now);
+    }
+
+    private boolean holdLease(Duration lease, boolean withAccess, Moment now) {
         var installed = me.voting().installed();
         if (installed.isEmpty()) {
             return false;
@@ -126,7 +145,8 @@ public final class Confirmations {
         boolean withDisk = relayed || disk.confirms(question(installed.get(), now), now);
         boolean young = storingSince.filter(begun -> now.isBefore(begun.plus(lease))).isPresent();
         return Stream.concat(installed.stream(), young ? Stream.empty() : me.voting().history().all())
-                .allMatch(record -> record.votes().isMajority(nodes, withDisk));
+                .allMatch(record -> record.votes().isMajority(nodes, withDisk)
+                        || withAccess && access.countsFor(record));
     }
 
     /** The times for the victims of a record that this node has stored, and so confirms no more. */

@@ -6,8 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
@@ -21,10 +26,20 @@ import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 
-/** The waits until victims have reset themselves or given up their locks. The end of one is news of fencing. */
+/**
+ * The waits until victims have reset themselves or given up their locks. The end of one is news of fencing. A victim
+ * with storage fencing must be cut off as well, since a suspended machine outlasts every wait.
+ */
 public final class ResetWaits {
     private final LocalMember me;
     private final Confirmations confirmations;
+    private final AccessLease access;
+    /** For each node, the latest epoch in which a successful storage fencing began. It covers no later failure. */
+    private final SortedMap<NodeId, Long> cutThrough = new TreeMap<>();
+    /** The promise of the peer in the present epoch, if that is a race which the disks decide; otherwise NONE. */
+    private SelfFencing rival = SelfFencing.NONE;
+    /** When this node cut that peer off; empty until it has done so for the present failure. */
+    private Optional<Moment> wonAt = Optional.empty();
     /** The end of the wait for each victim of {@link #last} that has made a promise. */
     private final Map<Holder, Moment> ends = new LinkedHashMap<>();
     /** The record that this node installed last. */
@@ -32,7 +47,8 @@ public final class ResetWaits {
     /** When it first did so; with {@link #last}. */
     private Moment lastInstalled = Moment.START;
 
-    public ResetWaits(LocalMember me, Confirmations confirmations) {
+    public ResetWaits(LocalMember me, Confirmations confirmations, AccessLease access) {
+        this.access = access;
         this.me = me;
         this.confirmations = confirmations;
     }
@@ -43,6 +59,7 @@ public final class ResetWaits {
      * @param quiet what all members said when they had stored its record; empty if that had formed before
      */
     public List<MembershipEffect> epochInstalled(Agreement agreement, Map<Peer, QuietTimes> quiet, Moment now) {
+        followRace(agreement);
         if (agreement.record().isEmpty()) {
             return List.of();
         }
@@ -66,6 +83,39 @@ public final class ResetWaits {
         lastInstalled = last.equals(agreement.record()) ? lastInstalled : now;
         last = agreement.record();
         return effects;
+    }
+
+    private void followRace(Agreement agreement) {
+        boolean decided = agreement.takeover().kind() == Takeover.Kind.RACE && me.victims().size() == 1
+                && me.settings().storage().decidesRace();
+        rival = decided ? agreement.history().watchdogOf(me.victims().getFirst().name()) : SelfFencing.NONE;
+        if (!rival.isPromised() || !isCutOff(me.victims().getFirst().id())) {
+            wonAt = Optional.empty();
+            confirmations.withholdFrom(Optional.empty());
+        }
+    }
+
+    /** Takes note of a storage fencing. In a race it ends the peer's lease, so the wait begins now. */
+    public List<MembershipEffect> cutOff(CmanRequest.ReportCutOff report, Moment now) {
+        cutThrough.merge(report.node(), report.through(), Math::max);
+        if (!rival.isPromised() || wonAt.isPresent() || !isCutOff(me.victims().getFirst().id())) {
+            return List.of();
+        }
+        var peer = me.victims().getFirst().name();
+        wonAt = Optional.of(now);
+        confirmations.withholdFrom(Optional.of(peer));
+        return List.of(new MembershipEffect.WakeAt(endOfRace().orElseThrow(), new MembershipEvent.ResetDue()),
+                new MembershipEffect.Warn("waiting " + seconds(rival.afterConfirmation()) + " s for the watchdog of "
+                        + peer));
+    }
+
+    private boolean isCutOff(NodeId node) {
+        return me.victims().stream().anyMatch(victim -> victim.id().equals(node)
+                && victim.failedAt() <= cutThrough.getOrDefault(node, 0L));
+    }
+
+    private Optional<Moment> endOfRace() {
+        return wonAt.map(won -> won.plus(rival.afterConfirmation()));
     }
 
     /**
@@ -94,24 +144,46 @@ public final class ResetWaits {
                 .allMatch(name -> name.equals(victim.name()) || present.contains(name));
     }
 
-    /** Reports the victims whose wait is over. A takeover cannot wait: the absent nodes may have a majority. */
+    /** Reports the victims whose wait is over. No takeover but a race can wait: the absent nodes may be a majority. */
     public void settle(Moment now) {
+        // Of two nodes that have cut each other off, at most one still had its disks after its own success.
+        if (endOfRace().filter(end -> !now.isBefore(end)).isPresent() && access.isConfirmedAfter(wonAt.get())) {
+            report(me.victims().getFirst().id(), now);
+        }
         if (ends.isEmpty() || !me.hasRecord()) {
             return;
         }
-        long wallMillis = me.self().joinedAtMillis() + confirmations.uptime(now).toMillis();
         ends.forEach((victim, end) -> {
-            var report = new CmanRequest.ReportFenced(victim.id(), me.epoch().number(), "watchdog");
-            if (!now.isBefore(end) && me.voting().fenced(report, me.self().id(), wallMillis, now)) {
-                me.hasNews();
+            if (!now.isBefore(end) && !awaitsCut(victim)) {
+                report(victim.id(), now);
             }
         });
     }
 
+    private boolean awaitsCut(Holder victim) {
+        return me.settings().storage().nodes().contains(victim.name()) && !isCutOff(victim.id());
+    }
+
+    private void report(NodeId victim, Moment now) {
+        long wallMillis = me.self().joinedAtMillis() + confirmations.uptime(now).toMillis();
+        var report = new CmanRequest.ReportFenced(victim, me.epoch().number(), "watchdog");
+        if (me.voting().fenced(report, me.self().id(), wallMillis, now)) {
+            me.hasNews();
+        }
+    }
+
     /** The waits, each worded to follow "Waiting for:". */
     public List<String> describe(Moment now) {
-        return ends.entrySet().stream().filter(_ -> me.hasRecord()).map(end -> "the watchdog of " + end.getKey().name()
-                + ", " + seconds(now.until(end.getValue())) + " s more").toList();
+        return Stream.concat(
+                ends.entrySet().stream()
+                        .filter(end -> me.hasRecord() && (now.isBefore(end.getValue()) || !awaitsCut(end.getKey())))
+                        .map(end -> describe(end.getKey().name(), end.getValue(), now)),
+                endOfRace().filter(now::isBefore).map(end -> describe(me.victims().getFirst().name(), end, now))
+                        .stream()).toList();
+    }
+
+    private static String describe(NodeName victim, Moment end, Moment now) {
+        return "the watchdog of " + victim + ", " + seconds(now.until(end)) + " s more";
     }
 
     private static long seconds(Duration wait) {

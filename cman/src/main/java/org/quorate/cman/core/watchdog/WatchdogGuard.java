@@ -27,6 +27,7 @@ public final class WatchdogGuard {
 
     private final LocalMember me;
     private final Confirmations confirmations;
+    private final AccessLease access;
     /** The settings that {@link #device} is about; replaced only while this node is not {@link #bound}. */
     private Optional<WatchdogConfig> inUse = Optional.empty();
     /** The state of the device; UNUSED exactly while {@link #inUse} is empty. */
@@ -54,7 +55,8 @@ public final class WatchdogGuard {
 
     private enum Device { UNUSED, TESTING, FAILED, READY, ARMING, ARMED }
 
-    public WatchdogGuard(LocalMember me, Confirmations confirmations) {
+    public WatchdogGuard(LocalMember me, Confirmations confirmations, AccessLease access) {
+        this.access = access;
         this.me = me;
         this.confirmations = confirmations;
         me.voting().promise(nominal());
@@ -98,7 +100,11 @@ public final class WatchdogGuard {
     }
 
     private boolean isLeased(Moment now) {
-        return terms.isPromised() && confirmations.holdLease(Duration.ofMillis(terms.leaseMillis()), now);
+        return terms.isPromised() && confirmations.holdLease(lease(), now);
+    }
+
+    private Duration lease() {
+        return Duration.ofMillis(terms.leaseMillis());
     }
 
     private void adoptSettings(List<MembershipEffect> effects) {
@@ -171,6 +177,7 @@ public final class WatchdogGuard {
             return List.of(new MembershipEffect.TestWatchdog(inUse.orElseThrow()));
         }
         var effects = new ArrayList<>(renew(now));
+        effects.addAll(askDisks(now));
         if (device != Device.ARMED) {
             return effects;
         }
@@ -187,6 +194,22 @@ public final class WatchdogGuard {
                     + " ms, unless it releases all locks" : "a majority confirms this node again"));
         }
         return effects;
+    }
+
+    /** The disks only extend a lease. After a gap, the peer may have won the race, whatever they say later. */
+    private List<MembershipEffect> askDisks(Moment now) {
+        boolean needed = me.settings().storage().decidesRace() && isLeased(now)
+                && !confirmations.holdByVotes(lease().dividedBy(AccessLease.QUESTIONS), now);
+        return needed ? access.renew(lease(), now) : List.of();
+    }
+
+    /** The loser of a race ends cmand, since only a new start unfences the node. */
+    public List<MembershipEffect> accessTold(MembershipEvent.Access told, Moment now) {
+        access.answered(told == MembershipEvent.Access.KEPT);
+        boolean lost = told == MembershipEvent.Access.LOST && terms.isPromised()
+                && !confirmations.holdByVotes(lease(), now);
+        return lost ? List.of(new MembershipEffect.Die(Ground.REMOVED,
+                "this node has lost its peer, and the shared disks no longer have its key")) : List.of();
     }
 
     private List<MembershipEffect> renew(Moment now) {

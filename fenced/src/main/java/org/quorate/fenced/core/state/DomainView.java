@@ -85,6 +85,15 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
         return epoch.takeover().kind() == Kind.WAITING;
     }
 
+    /**
+     * Whether cutting a victim's storage can help to settle it. In a takeover the victim may run the cluster, and would
+     * go on without its disks. The exception is the race of a pair with watchdogs, whose loser sees that and ends.
+     */
+    public boolean mayCutStorage() {
+        return !epoch.takeover().underWay()
+                || epoch.takeover().kind() == Kind.RACE && policy.twoNode() && policy.watchdog();
+    }
+
     /** Whether a victim is fenced already, and is listed only until the takeover's other victims are. */
     public boolean isOff(NodeId victim) {
         return epoch.takeover().off().contains(victim);

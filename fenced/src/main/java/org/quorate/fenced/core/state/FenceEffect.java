@@ -206,6 +206,26 @@ public sealed interface FenceEffect {
         }
     }
 
+    /**
+     * Tell cmand that a victim has lost its storage, and may still run.
+     *
+     * @param through the epoch in which the method began
+     * @param awaited whether the cluster has watchdogs, for which cmand waits
+     */
+    record ReportCutOff(NodeId node, NodeName victim, long through, int level, boolean awaited)
+            implements FenceEffect {
+        @Override
+        public String line() {
+            return "fence " + victim + " method " + level + " has cut it off, but leaves it running: "
+                    + (awaited ? "its services wait for its watchdog" : "no watchdog resets it");
+        }
+
+        @Override
+        public Weight weight() {
+            return awaited ? Weight.INFO : Weight.WARN;
+        }
+    }
+
     /** Say it to all members of the domain, this node included, in the present epoch. */
     record Say(FenceMessage word) implements FenceEffect {
         @Override
@@ -349,6 +369,20 @@ public sealed interface FenceEffect {
         public String line() {
             return "cannot fence " + victim + ": cluster.conf has no method for it; its locks and services are blocked"
                     + " until it rejoins; or make sure that it is off and run: fence_ack_manual " + victim;
+        }
+
+        @Override
+        public Weight weight() {
+            return Weight.ERROR;
+        }
+    }
+
+    /** No method can end what runs on the victim, and no watchdog will. */
+    record LeftRunning(NodeName victim) implements FenceEffect {
+        @Override
+        public String line() {
+            return "cannot fence " + victim + ": its methods only cut off its storage; its locks and services are"
+                    + " blocked until it rejoins; or make sure that it is off and run: fence_ack_manual " + victim;
         }
 
         @Override

@@ -70,10 +70,12 @@ public record FencePolicy(
      * @param offWhenSuspended whether that method is known to call a suspended machine off
      * @param listensFirst     whether that method switches nothing, as fence_kdump
      * @param switching        the fingerprint of each method that switches the node, by its number from 1
+     * @param storage          the numbers of the methods that leave the node running
      */
     public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended,
-            boolean listensFirst, SortedMap<Integer, String> switching) {
+            boolean listensFirst, SortedMap<Integer, String> switching, List<Integer> storage) {
         public Node {
+            storage = List.copyOf(storage);
             switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
         }
 
@@ -81,16 +83,20 @@ public record FencePolicy(
         public static Node of(NodeConfig node) {
             var first = node.methods().stream().findFirst();
             var switching = new TreeMap<Integer, String>();
+            var storage = new ArrayList<Integer>();
             for (int level = 1; level <= node.methods().size(); level++) {
                 var method = node.methods().get(level - 1);
                 if (method.isAutomatic()) {
                     switching.put(level, method.fingerprint());
                 }
+                if (node.isLeftRunningBy(method)) {
+                    storage.add(level);
+                }
             }
             return new Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size(),
                     first.map(FenceMethod::fingerprint).orElse(""),
                     first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff),
-                    first.filter(FenceMethod::onlyListens).isPresent(), switching);
+                    first.filter(FenceMethod::onlyListens).isPresent(), switching, storage);
         }
     }
 
@@ -139,6 +145,12 @@ public record FencePolicy(
     /** How many methods there are against a node; by its name, as its number may be another's by now. */
     public int lastLevelOf(NodeName name) {
         return find(nodes, name).or(() -> find(former, name)).map(Node::methods).orElse(0);
+    }
+
+    /** Whether this method, numbered from 1, only cuts a node off and leaves it running. */
+    public boolean leavesRunning(NodeName name, int level) {
+        return find(nodes, name).or(() -> find(former, name)).filter(node -> node.storage().contains(level))
+                .isPresent();
     }
 
     private static Optional<Node> find(List<Node> among, NodeName name) {

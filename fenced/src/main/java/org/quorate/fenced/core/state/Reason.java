@@ -10,6 +10,8 @@ public enum Reason {
     EXPIRED("it must still be off when the other nodes are"),
     /** A level did not work. */
     METHOD_FAILED("the previous method failed"),
+    /** A level has only cut off its storage. */
+    LEFT_RUNNING("the previous method has left it running"),
     /** No level worked. */
     AGAIN("all methods have failed so far"),
 

@@ -95,7 +95,7 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
         if (arbiter.isPresent()) {
             edit.append(edit.root(), NewElement.of("quorumd").with("arbiter", arbiter.get().toString()));
         }
-        if (watchdog) {
+        if (watchdog || needsWatchdog(fencing)) {
             edit.append(edit.root(), NewElement.of("fence_daemon").with("watchdog", WATCHDOG));
         }
         edit.append(edit.root(),
@@ -109,6 +109,18 @@ record ClusterPlan(String name, List<String> nodes, Optional<ArbiterAddress> arb
             }
         }
         return bytes;
+    }
+
+    /** Whether a method leaves a node running; an {@link IllegalArgumentException} if no watchdog can help there. */
+    private boolean needsWatchdog(FencePlan fencing) {
+        for (var device : fencing.storageDevices()) {
+            if (nodes.size() == 2 && arbiter.isEmpty() && twoNodeMode
+                    && !FencePlan.kindOf(device.agent()).needsUnfencing()) {
+                throw new IllegalArgumentException(device.agent() + " leaves a fenced node running, and cannot decide"
+                        + " between two nodes; add --arbiter, or fence them by their hypervisor or boards");
+            }
+        }
+        return nodes.size() > 1 && !fencing.storageDevices().isEmpty();
     }
 
     /** The faults that {@code quorate check} would find in these fence settings, one line each. */

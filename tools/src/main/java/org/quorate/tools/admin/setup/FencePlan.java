@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.xml.Setting;
 import org.quorate.fencing.AgentMetadata;
 
 /**
@@ -50,6 +51,13 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
 
         private boolean onlyListens() {
             return kindOf(agent).onlyListens();
+        }
+
+        private boolean leavesRunning() {
+            var settings = Stream.concat(Stream.of(shared), perNode.values().stream())
+                    .flatMap(parameters -> parameters.entrySet().stream())
+                    .map(parameter -> new Setting(parameter.getKey(), parameter.getValue())).toList();
+            return new FenceDevice(name, agent, settings, List.of()).leavesRunning();
         }
 
         /** Whether it is to switch on again. A device that has cut the storage would let the node back in. */
@@ -133,6 +141,13 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
     /** The metadata of an agent of this plan. */
     Optional<AgentMetadata> metadata(String agent) {
         return devices.stream().filter(device -> device.agent().equals(agent)).map(Device::metadata).findFirst();
+    }
+
+    /** The devices of the methods that only cut a node off, and so need a watchdog that ends its services. */
+    List<Device> storageDevices() {
+        return methods.stream().filter(method -> method.stream().anyMatch(Device::leavesRunning) && method.stream()
+                        .allMatch(device -> device.leavesRunning() || kindOf(device.agent()).isHeuristic()))
+                .flatMap(List::stream).toList();
     }
 
     /** The element {@code fencedevices}. */

@@ -171,8 +171,7 @@ final class WalkPlanner {
             }
         }
         for (var way : provable.fencingOf(active.node(node)).toList()) {
-            if (provable.method(way).filter(method -> method.devices().stream().allMatch(FenceDevice::leavesRunning))
-                    .isPresent()) {
+            if (provable.method(way).filter(active.node(node)::isLeftRunningBy).isPresent()) {
                 notes.add("Method " + way.subject() + " of " + node + " is left out, because it resets no machine.");
             } else {
                 work.add(new WalkStep(request.mode() == WalkMode.CRASH ? Kind.CRASH : Kind.FENCE, node,

@@ -1,14 +1,17 @@
 package org.quorate.tools.admin.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.WatchdogConfig;
 
 class ClusterPlanTest {
     @ParameterizedTest
@@ -17,6 +20,26 @@ class ClusterPlanTest {
         var plan = new ClusterPlan("shop", List.of("a", "b", "c"), Optional.empty(), watchdog, Optional.empty());
         assertThat(ClusterConfig.read(plan.configuration(FencePlan.NONE)).orRefuse("plan").cman().waitForAll())
                 .isEqualTo(watchdog);
+    }
+
+    @ParameterizedTest(name = "{1} for {0}")
+    @CsvSource({"a b, fence_scsi, true", "a b c, fence_scsi, true", "a b c, fence_brocade, true",
+        "a b, fence_ipmilan, false", "a, fence_scsi, false"})
+    void aMethodThatLeavesANodeRunningGetsAWatchdog(String nodes, String agent, boolean watchdog) throws IOException {
+        assertThat(WatchdogConfig.of(ClusterConfig.read(fencedBy(agent, nodes)).orRefuse("plan")).isPresent())
+                .isEqualTo(watchdog);
+    }
+
+    @Test
+    void aSwitchCannotDecideBetweenTwoNodes() {
+        assertThatIllegalArgumentException().isThrownBy(() -> fencedBy("fence_brocade", "a b"))
+                .withMessageContaining("add --arbiter");
+    }
+
+    private static byte[] fencedBy(String agent, String names) {
+        var nodes = List.of(names.split(" "));
+        return new ClusterPlan("shop", nodes, Optional.empty(), false, Optional.empty())
+                .configuration(FencePlan.parse(List.of(agent), List.of(), List.of(), nodes, _ -> Optional.empty()));
     }
 
     @Test

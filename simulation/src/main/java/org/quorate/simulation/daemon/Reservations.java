@@ -1,0 +1,73 @@
+package org.quorate.simulation.daemon;
+
+import java.time.Duration;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.quorate.api.cman.NodeId;
+import org.quorate.config.fence.FenceMethod;
+import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.simulation.world.World;
+
+/** The nodes' keys on the shared disks, and {@code fence_scsi}, which removes one and leaves its machine running. */
+public final class Reservations {
+    private static final Duration QUICKEST = Duration.ofMillis(20);
+    private static final Duration SLOWEST = Duration.ofMillis(200);
+
+    private final World world;
+    /** The nodes whose key is removed. */
+    private final SortedSet<NodeId> removed = new TreeSet<>();
+    /** The nodes whose agents do not reach the disks. */
+    private final SortedSet<NodeId> unreachableFrom = new TreeSet<>();
+
+    Reservations(World world) {
+        this.world = world;
+    }
+
+    static boolean areUsedBy(FenceMethod method) {
+        return method.devices().stream().anyMatch(device -> device.agent().equals("fence_scsi"));
+    }
+
+    public boolean hasKey(NodeId node) {
+        return !removed.contains(node);
+    }
+
+    /** From now on, this node's agents fail. Returns the action that ends this. */
+    public Runnable disconnect(NodeId node) {
+        unreachableFrom.add(node);
+        return () -> unreachableFrom.remove(node);
+    }
+
+    /** A node unfences itself. */
+    void register(NodeId node) {
+        removed.remove(node);
+    }
+
+    /** Runs the agent. The disks obey only a node that has its own key. */
+    SimulatedProcess remove(SimulatedProcess by, NodeId victim, Consumer<FenceDevices.Result> result) {
+        var self = by.machine().id();
+        var agent = by.machine().start("fence-agent");
+        later(agent, () -> {
+            if (!unreachableFrom.contains(self) && hasKey(self) && removed.add(victim)) {
+                world.trace().say("disks", "the key of " + world.machine(victim) + " is removed by " + by.machine());
+            }
+            later(agent, () -> {
+                boolean gone = !unreachableFrom.contains(self) && !hasKey(victim);
+                agent.end();
+                by.at(world.time().now(), () -> result.accept(
+                        new FenceDevices.Result(gone, false, gone ? "agent succeeded" : "agent failed")));
+            });
+        });
+        return agent;
+    }
+
+    /** Asks for a node's key; the answer is old when it arrives. {@code failed} runs if the disks do not answer. */
+    void ask(SimulatedProcess by, NodeId node, Consumer<Boolean> answer, Runnable failed) {
+        boolean present = hasKey(node);
+        later(by, unreachableFrom.contains(by.machine().id()) ? failed : () -> answer.accept(present));
+    }
+
+    private void later(SimulatedProcess process, Runnable then) {
+        process.at(world.time().now().plus(world.chance().between(QUICKEST, SLOWEST)), then);
+    }
+}

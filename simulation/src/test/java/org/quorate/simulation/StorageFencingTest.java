@@ -1,0 +1,129 @@
+package org.quorate.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.api.cman.NodeId;
+
+/** Clusters whose only fence method is {@code fence_scsi}, with the default timeouts. */
+class StorageFencingTest {
+    private static final String THREE = byStorage("three-nodes.conf");
+    private static final String PAIR = byStorage("two-nodes.conf");
+
+    private static String byStorage(String fixture) {
+        return StorageScenario.byStorage(Simulation.text(fixture).replaceFirst("<totem[^>]*/>", ""), false);
+    }
+
+    private static String withWatchdog(String conf) {
+        return WatchdogScenario.withWatchdog(conf, 4);
+    }
+
+    /** Starts all nodes, with the first service on node 1. */
+    private static void play(String conf, Consumer<Script> steps) {
+        Script.play(StorageScenario.cluster(1, conf), script -> {
+            script.startAll();
+            script.place(service(script), 1);
+            steps.accept(script);
+        });
+    }
+
+    private static String service(Script script) {
+        return script.site().services().getFirst().text();
+    }
+
+    private static boolean hasKey(Script script, int node) {
+        return script.site().reservations().hasKey(new NodeId(node));
+    }
+
+    private static boolean runsAll(Script script, int node) {
+        return script.site().services().stream().allMatch(service -> script.isStarted(service.text(), node));
+    }
+
+    @Test
+    void aSplitPairEndsWithOneOwner() {
+        play(withWatchdog(PAIR), script -> {
+            script.isolate(1);
+            script.await("one node runs all", 60, () -> runsAll(script, 1) || runsAll(script, 2));
+            int winner = runsAll(script, 1) ? 1 : 2;
+
+            script.runFor(900);
+
+            assertThat(runsAll(script, winner)).isTrue();
+            assertThat(hasKey(script, winner)).as("the loser has booted, and leaves the winner's key").isTrue();
+            assertThat(script.node(winner).watchdog().resets()).isZero();
+        });
+    }
+
+    @ParameterizedTest(name = "node {0}")
+    @ValueSource(ints = {1, 2})
+    void oneOfAPairOutlivesTheOthersPowerCut(int victim) {
+        play(withWatchdog(PAIR), script -> {
+            script.node(victim).machine().powerOff();
+            script.await("the other runs all", 70, () -> runsAll(script, 3 - victim));
+            assertThat(script.node(3 - victim).watchdog().resets()).isZero();
+        });
+    }
+
+    @Test
+    void aNodeOfAPairThatReachesNeitherPeerNorDisksIsReset() {
+        play(withWatchdog(PAIR), script -> {
+            script.site().reservations().disconnect(new NodeId(1));
+            script.isolate(1);
+            script.await("the other runs all", 70, () -> runsAll(script, 2));
+            assertThat(script.node(1).watchdog().resets()).isOne();
+        });
+    }
+
+    @Test
+    void aSplitPairWithoutWatchdogsKeepsItsDisksAndServices() {
+        play(PAIR, script -> {
+            script.isolate(1);
+            script.runFor(120);
+            assertThat(script.isStarted(service(script), 1)).isTrue();
+            assertThat(hasKey(script, 1) && hasKey(script, 2)).isTrue();
+        });
+    }
+
+    @Test
+    void aMajorityWaitsForTheWatchdogOfANodeThatCannotStop() {
+        play(withWatchdog(THREE), script -> {
+            script.process(1, "rgmanager").pause();
+            script.isolate(1);
+            script.await("it runs again", 30, () -> script.isStarted(service(script), 2));
+            assertThat(script.node(1).watchdog().resets()).isOne();
+        });
+    }
+
+    @Test
+    void theWatchdogAloneReleasesNothing() {
+        play(withWatchdog(THREE), script -> {
+            var repair = script.site().reservations().disconnect(new NodeId(2));
+            script.site().reservations().disconnect(new NodeId(3));
+            script.node(1).machine().powerOff();
+            script.runFor(60);
+            assertThat(script.isStarted(service(script), 2)).isFalse();
+
+            repair.run();
+
+            script.await("it runs again", 10, () -> script.isStarted(service(script), 2));
+        });
+    }
+
+    @Test
+    void withoutWatchdogsAMajorityWaitsForAConfirmation() {
+        play(THREE, script -> {
+            script.node(1).machine().pause();
+            script.runFor(120);
+            assertThat(hasKey(script, 1)).isFalse();
+            assertThat(script.isStarted(service(script), 2)).isFalse();
+
+            script.node(1).machine().powerOff();
+            script.node(3).vouchForOff(script.node(1));
+
+            script.await("it runs again", 10, () -> script.isStarted(service(script), 2));
+        });
+    }
+}
