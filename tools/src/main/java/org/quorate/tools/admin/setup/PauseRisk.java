@@ -3,8 +3,8 @@ package org.quorate.tools.admin.setup;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
-import org.quorate.config.fence.FenceMethod;
 
 /**
  * The risk of virtual machines that only their watchdogs fence. A pause stops the watchdog too, so no setting can make
@@ -21,8 +21,12 @@ record PauseRisk(List<String> machines) {
             return new PauseRisk(List.of());
         }
         return new PauseRisk(preflight.nodes().stream().filter(NodeFacts::isVirtual).map(NodeFacts::node)
-                .filter(node -> config.node(node).orElseThrow().methods().stream().noneMatch(FenceMethod::isAutomatic))
-                .toList());
+                .filter(node -> !isSwitchedOff(config.node(node).orElseThrow())).toList());
+    }
+
+    /** Storage fencing protects only the disks of a paused machine. */
+    private static boolean isSwitchedOff(NodeConfig node) {
+        return node.methods().stream().anyMatch(method -> method.isAutomatic() && !node.isLeftRunningBy(method));
     }
 
     /** Asks at the terminal, if there is one. Returns the problem unless the risk is accepted. */

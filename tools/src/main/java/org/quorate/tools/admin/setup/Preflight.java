@@ -143,7 +143,7 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
                 warnings.add(node + " is a virtual machine (" + node.value("hypervisor") + "). A paused VM pauses its"
                         + " watchdog: after it resumes, its services run beside the new ones until the watchdog fires"
                         + " (up to watchdog_timeout" + defaultTimeout() + "). To prevent that, fence it with the"
-                        + " hypervisor's fence agent or fence_scsi");
+                        + " hypervisor's fence agent");
             }
         }
         return warnings;

@@ -19,6 +19,7 @@ class PauseRiskTest {
         # watchdog | agent       | facts of a                                    | risk  | because
         true       | none        | hypervisor=kvm                                | true  | a watchdog alone
         true       | fence_virsh | hypervisor=kvm                                | false | the hypervisor fences
+        false      | fence_scsi  | hypervisor=kvm                                | true  | only disks are fenced
         true       | none        | hypervisor=                                   | false | a physical machine
         false      | none        | hypervisor=kvm                                | false | a person fences
         true       | none        | hypervisor=kvm cluster.conf=AA==              | true  | Ansible writes it first

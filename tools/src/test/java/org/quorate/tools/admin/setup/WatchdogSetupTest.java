@@ -35,7 +35,7 @@ class WatchdogSetupTest {
         # facts                     | warning
         watchdog=yes hypervisor=    | ''
         hypervisor=                 | a: /dev/watchdog does not exist, .*softdog.*CPUs are all stuck.*
-        watchdog=yes hypervisor=kvm | a is a virtual machine .kvm.*run beside the new ones.*fence_scsi
+        watchdog=yes hypervisor=kvm | a is a virtual machine .kvm.*run beside the new ones.*fence agent
         """)
     void warnsOfAWeakWatchdog(String facts, String warning) {
         var preflight = new Preflight(PLAN, List.of(NodeFacts.parse("a", facts.replace(' ', '\n'))));
