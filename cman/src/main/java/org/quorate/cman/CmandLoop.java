@@ -338,11 +338,15 @@ final class CmandLoop implements Closeable {
 
             @Override
             public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request) {
-                // All of cmand's internal requests are queries that any user may send.
                 if (new StatusAccess().allowsInternal(request)) {
                     loop.tell(new Input.AskedInternal(session, id, request));
-                } else {
+                } else if (!(request instanceof InternalRequest.ReportCutOff(var node, var through))) {
                     session.refuse(id, InternalProtocol.UNKNOWN);
+                } else if (session.caller().root()) {
+                    tell(new MembershipEvent.StorageCut(node, through));
+                    session.replyInternal(id, new InternalReply.Noted());
+                } else {
+                    session.refuse(id, DENIED);
                 }
             }
 

@@ -74,6 +74,7 @@ final class FencedLoop implements Closeable {
     private final KnownNodes nodes = new KnownNodes();
     private final RunningVictims running = new RunningVictims(nodes::cmandOf);
     private final MethodRuns agents;
+    private final CutOffReports cutOffs;
     private final PeakReports peaks;
     private final DeviceChecks checks;
     private final DomainMark mark;
@@ -91,6 +92,7 @@ final class FencedLoop implements Closeable {
     FencedLoop(NodeId self, FencedOptions options, ConfigurationSource source, ClusterConfig first, Paths paths) {
         this.peaks = PeakReports.open(paths, "fenced");
         var catalogue = AgentCatalogue.of(paths).reportingTimes(peaks);
+        this.cutOffs = new CutOffReports(paths);
         this.mark = new DomainMark(paths);
         this.memory = new FenceMemory(paths);
         this.recorder = new EventRecorder(paths);
@@ -220,7 +222,7 @@ final class FencedLoop implements Closeable {
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
-            case FenceEffect.ReportCutOff cut -> cman.tell(new CmanRequest.ReportCutOff(cut.node(), cut.through()));
+            case FenceEffect.ReportCutOff cut -> cutOffs.send(cut);
             case FenceEffect.SayConfirmed(var message) -> cman.broadcastConfirmed(epoch, message);
             case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());
@@ -260,6 +262,7 @@ final class FencedLoop implements Closeable {
         checks.close();
         agents.close();
         running.close();
+        cutOffs.close();
         peaks.close();
         mark.remove();
         recorder.flush();

@@ -30,8 +30,7 @@ public final class CmanProtocol {
                     .with(20, CmanRequest.LeaseDevice.class)
                     .with(21, CmanRequest.AwaitPartition.class)
                     .with(22, CmanRequest.SendConfirmed.class)
-                    .with(23, CmanRequest.ReportServices.class)
-                    .with(24, CmanRequest.ReportCutOff.class),
+                    .with(23, CmanRequest.ReportServices.class),
             new Messages<CmanReply>()
                     .with(1, CmanReply.Done.class)
                     .with(2, CmanReply.Status.class)

@@ -63,12 +63,6 @@ public sealed interface CmanRequest {
     /** A victim is cut off (or its failure is settled otherwise); see {@link CmanEvent.NodeFenced}. */
     record ReportFenced(NodeId node, long through, String how) implements CmanRequest {}
 
-    /**
-     * A victim is cut off from its storage, and may still run. That settles its failures up to this epoch only
-     * together with the wait for its watchdog.
-     */
-    record ReportCutOff(NodeId node, long through) implements CmanRequest {}
-
     /** This client's answer to {@link CmanEvent.ShutdownAsked}. */
     record AnswerShutdown(long attempt, boolean yes) implements CmanRequest {}
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.quorate.api.cman.CmanEvent;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
@@ -184,6 +183,7 @@ public final class Membership {
             case MembershipEvent.WatchdogDue() -> beat(now);
             case MembershipEvent.WatchdogOpened(var timeout) -> watchdog.opened(timeout, now);
             case MembershipEvent.WatchdogFailed(var why) -> watchdog.failed(why, now);
+            case MembershipEvent.StorageCut(var node, var through) -> resets.cutOff(node, through, now);
             case MembershipEvent.AccessTold(var access) -> watchdog.accessTold(access, now);
             case MembershipEvent.ResetDue(), MembershipEvent.NewsDue() -> List.<MembershipEffect>of();
         });
@@ -445,8 +445,6 @@ public final class Membership {
             case CmanRequest.Send send -> requests.send(asked, send);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);
-            case CmanRequest.ReportCutOff report ->
-                    Stream.concat(resets.cutOff(report, now).stream(), Stream.of(ClientRequests.done(asked))).toList();
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);
             case CmanRequest.StatusQuery() -> List.of(new Reply(asked.client(), asked.request(),
                     StatusReports.status(me, waiting, departing.underWay(), requests.subscribers(), watchdog,

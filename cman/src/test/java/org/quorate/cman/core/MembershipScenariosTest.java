@@ -183,6 +183,8 @@ class MembershipScenariosTest {
                 case "disk-hangs" -> cluster.hangDisk(number(words, 1));
                 case "watchdog-busy" -> cluster.busyWatchdogs().add(number(words, 1));
                 case "watchdog-free" -> cluster.busyWatchdogs().remove(number(words, 1));
+                case "cut-off" -> cluster.post(cluster.node(number(words, 1)),
+                        new MembershipEvent.StorageCut(new NodeId(number(words, 2)), number(words, 3)));
                 case "access" -> cluster.post(cluster.node(number(words, 1)), new MembershipEvent.AccessTold(
                         MembershipEvent.Access.valueOf(words[2])));
                 case "last-feeds" -> cluster.lastFeeds().forEach((n, when) -> told.add(new SimulatedCluster.Told(n,
@@ -281,8 +283,6 @@ class MembershipScenariosTest {
                         Integer.parseInt(words[3]), words[4].getBytes(StandardCharsets.US_ASCII));
                 case "reports" -> new CmanRequest.ReportFenced(new NodeId(Integer.parseInt(words[1])),
                         Long.parseLong(words[2]), words[3]);
-                case "cuts-off" ->
-                        new CmanRequest.ReportCutOff(new NodeId(Integer.parseInt(words[1])), Long.parseLong(words[2]));
                 case "answers" -> new CmanRequest.AnswerShutdown(Long.parseLong(words[1]), words[2].equals("yes"));
                 case "leave" -> new CmanRequest.Leave(Arrays.asList(words).contains("force"),
                         Arrays.asList(words).contains("remove"));

@@ -37,6 +37,7 @@ public final class InternalProtocol {
                     .with(FIRST + 42, InternalRequest.LimitsQuery.class)
                     .with(FIRST + 50, InternalRequest.VictimQuery.class)
                     .with(FIRST + 51, InternalRequest.IgnoreAnswers.class)
+                    .with(FIRST + 60, InternalRequest.ReportCutOff.class)
                     .with(FIRST + 14, InternalRequest.FencingTimed.class),
             new Messages<InternalReply>()
                     .with(FIRST, InternalReply.Exclusions.class)
@@ -54,6 +55,7 @@ public final class InternalProtocol {
                     .with(FIRST + 40, InternalReply.MarginsKept.class)
                     .with(FIRST + 41, InternalReply.Limits.class)
                     .with(FIRST + 50, InternalReply.VictimRuns.class)
+                    .with(FIRST + 60, InternalReply.Noted.class)
                     .with(FIRST + 11, InternalReply.Value.class),
             new Messages<>());
     /** The refusal of an internal request that a daemon does not know. The connection stays open. */

@@ -26,6 +26,9 @@ public sealed interface InternalReply {
     /** Why the configured watchdog cannot be used; empty if it can, or none is configured. */
     record Watchdog(String problem) implements InternalReply {}
 
+    /** The daemon has received a report. */
+    record Noted() implements InternalReply {}
+
     /** Whether the old cmand of a victim still answers. */
     record VictimRuns(boolean answers) implements InternalReply {}
 

@@ -2,6 +2,7 @@ package org.quorate.wire.internal;
 
 import java.util.List;
 import java.util.Map;
+import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.Touched;
 import org.quorate.margin.Margin;
@@ -23,6 +24,12 @@ public sealed interface InternalRequest {
 
     /** Asks cmand for {@link InternalReply.Silences}. */
     record SilencesQuery() implements InternalRequest {}
+
+    /**
+     * Tells cmand that a victim is cut off from its storage and may still run; answered with {@link
+     * InternalReply.Noted}. That settles its failures up to this epoch only together with the wait for its watchdog.
+     */
+    record ReportCutOff(NodeId node, long through) implements InternalRequest {}
 
     /** Asks fenced for {@link InternalReply.FenceTests}. */
     record FenceTestsQuery() implements InternalRequest {}

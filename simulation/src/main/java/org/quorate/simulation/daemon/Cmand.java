@@ -17,6 +17,7 @@ import org.quorate.api.cman.CmanReply;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
+import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.message.CmanMessage;
@@ -53,6 +54,7 @@ public final class Cmand implements GroupMember.Listener {
     private static final Duration SLOWEST_WRITE = Duration.ofMillis(15);
     /** Many times the rounds that faults cause within one view. */
     private static final int MOST_ROUNDS = 2000;
+    private static final Duration SLOWEST_REPORT = Duration.ofMillis(100);
 
     private final SimulatedNode node;
     private final SimulatedProcess process;
@@ -200,6 +202,12 @@ public final class Cmand implements GroupMember.Listener {
     /** Whether a client joined a group before the present epoch. */
     private boolean hasBeenIn(Client client, String group) {
         return client.joinedIn.getOrDefault(group, epoch) != epoch;
+    }
+
+    /** fenced's report, which has a connection of its own and so may come after its later requests. */
+    void storageCut(NodeId victim, long through) {
+        process.at(node.now().plus(node.site().chance().between(Duration.ZERO, SLOWEST_REPORT)),
+                () -> on(new MembershipEvent.StorageCut(victim, through)));
     }
 
     /** {@code cman_tool leave}. */

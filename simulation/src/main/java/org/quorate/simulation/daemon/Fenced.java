@@ -250,7 +250,8 @@ final class Fenced {
             }
             case FenceEffect.ReportFenced report -> cman.tell(new CmanRequest.ReportFenced(
                     report.node(), report.through(), report.how()));
-            case FenceEffect.ReportCutOff cut -> cman.tell(new CmanRequest.ReportCutOff(cut.node(), cut.through()));
+            case FenceEffect.ReportCutOff cut ->
+                    node.cmand().ifPresent(one -> one.storageCut(cut.node(), cut.through()));
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(
                     DomainView.GROUP, epoch.number(), 0, node.site().pack(word)));
             case FenceEffect.SayConfirmed(var word) -> cman.tell(new CmanRequest.SendConfirmed(

@@ -3,6 +3,7 @@ package org.quorate.cman.core.state;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.api.cman.CmanRequest;
+import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.Peer;
@@ -107,6 +108,9 @@ public sealed interface MembershipEvent {
 
     /** The watchdog's lease is to be renewed, and the device fed. */
     record WatchdogDue() implements MembershipEvent {}
+
+    /** fenced has cut off a victim's storage, by a method that began in this epoch. */
+    record StorageCut(NodeId node, long through) implements MembershipEvent {}
 
     /** This node's fence methods have answered {@link MembershipEffect.AskAccess}. */
     record AccessTold(Access access) implements MembershipEvent {}

@@ -96,8 +96,8 @@ public final class ResetWaits {
     }
 
     /** Takes note of a storage fencing. In a race it ends the peer's lease, so the wait begins now. */
-    public List<MembershipEffect> cutOff(CmanRequest.ReportCutOff report, Moment now) {
-        cutThrough.merge(report.node(), report.through(), Math::max);
+    public List<MembershipEffect> cutOff(NodeId node, long through, Moment now) {
+        cutThrough.merge(node, through, Math::max);
         if (!rival.isPromised() || wonAt.isPresent() || !isCutOff(me.victims().getFirst().id())) {
             return List.of();
         }
