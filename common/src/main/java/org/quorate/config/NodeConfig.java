@@ -51,20 +51,14 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
 
     /** Whether it keeps running after a success of this method. */
     public boolean isLeftRunningBy(FenceMethod method) {
-        return method.devices().stream().anyMatch(this::onlyCutsOff)
-                && method.devices().stream().allMatch(device -> device.isHeuristic() || onlyCutsOff(device));
+        return method.devices().stream().anyMatch(device -> device.onlyCutsAccess(unfence))
+                && method.devices().stream().allMatch(device -> device.isHeuristic() || device.onlyCutsAccess(unfence));
     }
 
-    /** A node that undoes a device's fencing by itself must be running, unless the agent is known to switch power. */
-    private boolean onlyCutsOff(FenceDevice device) {
-        return device.leavesRunning() || !device.switchesOutlet() && !device.callsSuspendedOff()
-                && unfence.stream().anyMatch(undoing -> undoing.name().equals(device.name()));
-    }
-
-    /** Whether it has storage methods, and all of them remove its key from the disks, which it can see for itself. */
+    /** Whether it has storage methods, and all of them remove a key that it registers at each start. */
     public boolean isFencedByReservations() {
-        return !storageMethods().isEmpty() && storageMethods().stream()
-                .allMatch(method -> method.devices().stream().allMatch(FenceDevice::needsUnfencing));
+        return !storageMethods().isEmpty() && storageMethods().stream().flatMap(method -> method.devices().stream())
+                .allMatch(device -> device.needsUnfencing() && device.isAmong(unfence));
     }
 
     /** Whether the file gives it a number. */

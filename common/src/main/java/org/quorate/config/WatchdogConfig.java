@@ -35,7 +35,8 @@ public record WatchdogConfig(String device, Duration timeout, Duration lease) {
         }
         if (device.isPresent() && undecided) {
             daemon.error("watchdog-two-node", "a watchdog cannot decide between two nodes with two_node",
-                    "remove two_node, and add an arbiter or a quorum disk as the third vote");
+                    "remove two_node, and add an arbiter or a quorum disk as the third vote; or fence both"
+                            + " nodes by fence_scsi, with an <unfence>");
         }
         return device.map(path -> new WatchdogConfig(path, timeout, token));
     }

@@ -28,12 +28,11 @@ public final class Disproof {
     /**
      * The devices of a method whose success says that the node has lost its power.
      *
-     * @param unfence the node's devices of {@code <unfence>}, which only cut its access
+     * @param unfence the node's devices of {@code <unfence>}
      */
     static List<FenceDevice> powerDevices(List<FenceDevice> method, List<FenceDevice> unfence) {
-        var access = unfence.stream().map(FenceDevice::name).toList();
         return method.stream().map(FenceDevice::plug).distinct()
-                .filter(plug -> !plug.leavesRunning() && !plug.onlyListens() && !access.contains(plug.name())).toList();
+                .filter(plug -> !plug.onlyCutsAccess(unfence) && !plug.onlyListens() && !plug.isHeuristic()).toList();
     }
 
     /** Why the success of these devices does not count. */

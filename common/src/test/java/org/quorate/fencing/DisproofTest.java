@@ -27,6 +27,8 @@ class DisproofTest {
           fence_apc            | none      | false   | the node should have lost its power
           fence_scsi           | none      | true    | a disk's reservation leaves the node running
           fence_san            | fence_san | true    | so does whatever the node can undo itself
+          fence_ilo4           | fence_ilo4 | false  | a board in unfence still switches the power
+          fence_heuristics_ping fence_scsi | none | true | a heuristic switches nothing
           fence_scsi fence_apc | none      | false   | one device that cuts the power is enough
         """)
     void onlyTheSuccessOfAPowerDeviceIsDisproved(String agents, String unfence, boolean success, String because)

@@ -58,14 +58,17 @@ public final class Scenario {
 
     private Scenario() {}
 
-    /** The seed chooses among the configurations that come with the simulator. */
+    /** The seed chooses among the configurations that come with the simulator, and their fencing. */
     public static Simulation of(long seed) {
-        return complete(seed, "", conf(seed));
+        return StorageScenario.isDrawnBy(seed) ? StorageScenario.of(seed, "", Simulation.text(fixture(seed)))
+                : complete(seed, "", conf(seed));
     }
 
     /** The same, with one member that decides about all services. */
     public static Simulation central(long seed) {
-        return complete(seed, " --central", centrally(conf(seed)));
+        return StorageScenario.isDrawnBy(seed)
+                ? StorageScenario.of(seed, " --central", centrally(Simulation.text(fixture(seed))))
+                : complete(seed, " --central", centrally(conf(seed)));
     }
 
     static String centrally(String conf) {

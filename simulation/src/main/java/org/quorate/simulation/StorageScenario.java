@@ -15,23 +15,34 @@ import org.quorate.time.Chance;
 final class StorageScenario {
     private StorageScenario() {}
 
-    /** The seed chooses the nodes, a third vote, watchdogs, and whether a method that switches the power follows. */
+    /** Whether this seed of the common faults fences by storage. Its lowest two bits choose the number of nodes. */
+    static boolean isDrawnBy(long seed) {
+        return Math.floorMod(seed >> 2, 9) == 4;
+    }
+
     static Simulation of(long seed) {
+        return of(seed, " --storage", Simulation.text(Scenario.fixture(seed)));
+    }
+
+    /** The seed chooses a third vote, watchdogs, and whether a method that switches the power follows. */
+    static Simulation of(long seed, String option, String text) {
         var chance = Chance.of(~seed);
-        var text = Simulation.text(Scenario.fixture(seed));
         var conf = byStorage(chance.permille(250) ? QuorumDiskScenario.withArbiter(text) : text, chance.permille(300));
         boolean watchdog = chance.permille(750);
-        return cluster(seed, watchdog ? WatchdogScenario.withWatchdog(conf, chance.between(2, 5)) : conf)
+        return cluster(seed, option, watchdog ? WatchdogScenario.withWatchdog(conf, chance.between(2, 5)) : conf)
                 .with(site -> WatchdogScenario.drift(site, chance)).faults(Faults.all())
                 .faults(watchdog ? WatchdogFaults.all() : List.of())
                 .faults(chance.oneOf(List.of(List.<Fault>of(), Degradations.all(), Commands.all())));
     }
 
     /** A cluster without faults. A node that was waited out may run on, as in {@link WatchdogScenario#cluster}. */
-    static Simulation cluster(long seed, String conf) {
-        var simulation = Simulation.of(seed, seed + " --storage", conf.getBytes(UTF_8));
-        return Scenario.alwaysWith(simulation, simulation.config().cman().twoNode(), new NothingHeldOnceSettled())
+    static Simulation cluster(long seed, String option, String conf) {
+        var simulation = Simulation.of(seed, seed + option, conf.getBytes(UTF_8));
+        boolean pair = simulation.config().cman().twoNode();
+        var checked = Scenario.alwaysWith(simulation, pair, new NothingHeldOnceSettled())
                 .eventually(new EveryServiceRuns());
+        // Elsewhere, a late agent can remove the key of a node that has just booted. quorate check reports that.
+        return pair ? checked.eventually(new EveryNodeHasItsKey()) : checked;
     }
 
     /** Gives each node {@code fence_scsi}, before its other methods or in their place. */

@@ -18,6 +18,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.simulation.daemon.Reservations;
 import org.quorate.simulation.daemon.ServiceLocks;
 import org.quorate.simulation.daemon.SimulatedNode;
 import org.quorate.simulation.daemon.Site;
@@ -116,6 +117,18 @@ class BrokenRulesTest {
                 site.resources().stopped(node, service, "script:app");
             }
         }))).startsWith("a start is skipped: service:app");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUCCESS_RELEASES, two-nodes.conf", "SUCCESS_RELEASES, three-nodes.conf",
+        "LEASE_IGNORES_KEY, two-nodes.conf"})
+    void storageFencingThatBreaksARuleLeadsToTwoOwners(Reservations.BrokenRule rule, String fixture) {
+        String conf = WatchdogScenario.withWatchdog(StorageScenario.byStorage(Simulation.text(fixture), false), 2);
+        LongFunction<Simulation> scenario = seed -> Simulation.of(seed, "", conf.getBytes(UTF_8))
+                .faults(Faults.partitions(Faults.Partition.FULL).oftener(2)).always(new NoTwoOwners());
+
+        assertThat(firstFailure(scenario, _ -> { })).isEqualTo("nothing");
+        assertThat(firstFailure(scenario, site -> site.reservations().breakRule(rule))).startsWith("two owners: ");
     }
 
     @Test

@@ -29,7 +29,7 @@ class SeedsTest {
             new Seeds("rearranged services", 16, Rearranged::of),
             new Seeds("quorum disk faults", 60, QuorumDiskScenario::of),
             new Seeds("watchdogs", 40, WatchdogScenario::of),
-            new Seeds("storage fencing", 100, StorageScenario::of),
+            new Seeds("storage fencing", 40, StorageScenario::of),
             new Seeds("orderly shutdowns and stalled disks", 60, WatchdogScenario::orderly),
             new Seeds("arbiter and two links", 20, RedundancyScenario::amongOthers),
             new Seeds("replicated services", 60, ReplicatedScenario::of),

@@ -2,6 +2,7 @@ package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class StorageFencingTest {
 
     /** Starts all nodes, with the first service on node 1. */
     private static void play(String conf, Consumer<Script> steps) {
-        Script.play(StorageScenario.cluster(1, conf), script -> {
+        Script.play(StorageScenario.cluster(1, "", conf), script -> {
             script.startAll();
             script.place(service(script), 1);
             steps.accept(script);
@@ -57,6 +58,63 @@ class StorageFencingTest {
         });
     }
 
+    @Test
+    void theWinnerGoesOnWhenTheLoserReturnsJustAfterTheRemoval() {
+        play(WatchdogScenario.withWatchdog(PAIR, 60), script -> {
+            script.site().services().forEach(service -> script.place(service.text(), 1));
+            var winner = script.process(2, "cmand");
+            script.node(1).machine().pause();
+            script.await("the node with the services loses", () -> !hasKey(script, 1));
+            script.runFor(1);
+
+            script.node(1).machine().resume();
+
+            awaitBothWithKeys(script);
+            assertThat(winner.isAlive()).isTrue();
+        });
+    }
+
+    @ParameterizedTest(name = "{0} ms later")
+    @ValueSource(ints = {0, 200, 1000})
+    void nobodyStaysWithoutAKeyWhenTheLinkHealsJustAfterTheRemoval(int millis) {
+        play(withWatchdog(PAIR), script -> {
+            script.isolate(1);
+            script.await("one loses", () -> !hasKey(script, 1) || !hasKey(script, 2));
+
+            script.site().world().time().after(Duration.ofMillis(millis), () -> heal(script));
+
+            awaitBothWithKeys(script);
+        });
+    }
+
+    @Test
+    void aNodeThatLosesItsKeyAfterItsBootGetsItBack() {
+        play(withWatchdog(PAIR), script -> {
+            script.isolate(1);
+            script.process(1, "fenced").pause();
+            script.node(2).reboot();
+            script.await("it has unfenced itself", () -> script.node(2).isComplete());
+            script.process(1, "fenced").resume();
+            script.await("the late agent removes the new key", () -> !hasKey(script, 2));
+
+            heal(script);
+
+            awaitBothWithKeys(script);
+            assertThat(script.node(1).watchdog().resets()).isZero();
+        });
+    }
+
+    private static void heal(Script script) {
+        script.site().links().mend(new NodeId(1), new NodeId(2));
+        script.site().links().mend(new NodeId(2), new NodeId(1));
+    }
+
+    private static void awaitBothWithKeys(Script script) {
+        script.await("both are members with their keys", 180, () -> hasKey(script, 1) && hasKey(script, 2)
+                && script.epoch(1).members().size() == 2 && script.epoch(2).members().size() == 2);
+        script.awaitEveryService();
+    }
+
     @ParameterizedTest(name = "node {0}")
     @ValueSource(ints = {1, 2})
     void oneOfAPairOutlivesTheOthersPowerCut(int victim) {
@@ -84,6 +142,40 @@ class StorageFencingTest {
             script.runFor(120);
             assertThat(script.isStarted(service(script), 1)).isTrue();
             assertThat(hasKey(script, 1) && hasKey(script, 2)).isTrue();
+
+            heal(script);
+
+            awaitBothWithKeys(script);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two-nodes.conf", "three-nodes.conf"})
+    void withoutWatchdogsTheServicesReturnWithTheirNode(String fixture) {
+        play(byStorage(fixture), script -> {
+            script.node(1).machine().powerOff();
+            script.runFor(120);
+            assertThat(script.isStarted(service(script), 2)).isFalse();
+
+            script.node(1).machine().powerOn();
+
+            script.awaitEveryService();
+            assertThat(hasKey(script, 1)).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two-nodes.conf", "three-nodes.conf"})
+    void withoutWatchdogsACleanLeaveHandsOver(String fixture) {
+        Script.play(StorageScenario.cluster(1, "", byStorage(fixture)), script -> {
+            script.withoutLockUsers();
+            script.startAll();
+            script.place(service(script), 1);
+
+            script.shutDown(1);
+
+            script.await("it runs again", 10, () -> script.isStarted(service(script), 2));
+            assertThat(script.epoch(2).victims()).isEmpty();
         });
     }
 

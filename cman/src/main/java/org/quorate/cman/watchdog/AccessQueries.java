@@ -20,6 +20,8 @@ public final class AccessQueries {
     private final Paths paths;
     private final String node;
     private final Consumer<MembershipEvent> eventQueue;
+    /** Why the last query had no answer. Only one runs at a time. */
+    private volatile List<String> logged = List.of();
 
     public AccessQueries(Paths paths, String node, Consumer<MembershipEvent> eventQueue) {
         this.paths = paths;
@@ -45,11 +47,15 @@ public final class AccessQueries {
     private Access query(List<FenceMethod> methods) throws InterruptedException {
         var check = new StatusCheck(AgentCatalogue.of(paths), node);
         var states = new ArrayList<State>();
+        var reasons = new ArrayList<String>();
         for (var method : methods) {
             var answers = check.ask(method);
-            answers.stream().filter(answer -> !answer.isKnown())
-                    .forEach(answer -> LOG.warn("cannot tell whether this node still has its disks: {}", answer.why()));
+            answers.stream().filter(answer -> !answer.isKnown()).forEach(answer -> reasons.add(answer.why()));
             states.add(StatusCheck.together(answers));
+        }
+        if (!reasons.equals(logged)) {
+            reasons.forEach(why -> LOG.warn("cannot tell whether this node still has its disks: {}", why));
+            logged = reasons;
         }
         if (states.contains(State.OFF)) {
             return Access.LOST;

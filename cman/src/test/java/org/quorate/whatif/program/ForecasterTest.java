@@ -43,10 +43,11 @@ class ForecasterTest {
         var text = new StringBuilder("<cluster name='c' config_version='1'>" + sections + "<clusternodes>");
         for (int id = 1; id <= nodes.length(); id++) {
             char node = nodes.charAt(id - 1);
-            text.append("<clusternode name='n%d' nodeid='%d' votes='%s'><fence>%s</fence></clusternode>".formatted(id,
+            text.append("<clusternode name='n%d' nodeid='%d' votes='%s'><fence>%s</fence>%s</clusternode>".formatted(id,
                     id, Character.isDigit(node) ? node : '1', node == '-' ? "" : "<method name='1'><device name='"
                             + (node == 'm' ? "hand" : node == 'k' ? "dump" : node == 's' ? "disks" : "pdu")
-                            + "' port='" + id + node + "'/></method>"));
+                            + "' port='" + id + node + "'/></method>",
+                    node == 's' ? "<unfence><device name='disks' action='on'/></unfence>" : ""));
         }
         return ClusterConfig.read((text + "</clusternodes><fencedevices><fencedevice name='pdu' agent='fence_apc'/>"
                 + "<fencedevice name='disks' agent='fence_scsi'/>"

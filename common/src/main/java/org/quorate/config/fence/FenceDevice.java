@@ -3,6 +3,7 @@ package org.quorate.config.fence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.quorate.config.xml.Setting;
 
 /**
@@ -29,6 +30,12 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     private static final Set<String> SWITCH_OUTLETS = Set.of("fence_apc", "fence_apc_snmp", "fence_cdu",
             "fence_cyberpower_ssh", "fence_eaton_snmp", "fence_eaton_ssh", "fence_emerson", "fence_eps", "fence_ipdu",
             "fence_lindypdu", "fence_netio", "fence_raritan", "fence_raritan_px3", "fence_tripplite_snmp", "fence_wti");
+    /** The agents of management boards. */
+    private static final Pattern BOARD = Pattern.compile(
+            "fence_(ipmilan|ipmilanplus|ilo[0-9]?(_ssh|_mp)?|idrac|imm|drac|redfish|amt|amt_ws|rsa|rsb|irmc|alom)");
+    /** Further agents that switch a machine: those of blade chassis and hypervisors. */
+    private static final Set<String> SWITCH_MACHINES = Set.of("fence_bladecenter", "fence_cisco_ucs", "fence_drac5",
+            "fence_hpblade", "fence_ibmblade", "fence_lpar", "fence_pve", "fence_rhevm", "fence_virt", "fence_xvm");
 
     public FenceDevice {
         own = List.copyOf(own);
@@ -54,6 +61,28 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     public boolean leavesRunning() {
         return LEAVE_RUNNING.contains(agentName()) || setting("network_fencing").isPresent()
                 || setting("network-fencing").isPresent();
+    }
+
+    /** Whether the agent talks to a management board, whose address decides which machine it switches off. */
+    public boolean isBoard() {
+        return BOARD.matcher(agentName()).matches();
+    }
+
+    /**
+     * Whether it only cuts a node's access. A node that undoes a device's fencing by itself must be running, unless the
+     * agent is known to switch power.
+     *
+     * @param unfence the node's devices of {@code <unfence>}
+     */
+    public boolean onlyCutsAccess(List<FenceDevice> unfence) {
+        boolean switchesPower = switchesOutlet() || callsSuspendedOff() || isBoard()
+                || SWITCH_MACHINES.contains(agentName());
+        return leavesRunning() || !switchesPower && isAmong(unfence);
+    }
+
+    /** Whether one of these is a use of the same device. */
+    public boolean isAmong(List<FenceDevice> uses) {
+        return uses.stream().anyMatch(use -> use.name().equals(name));
     }
 
     /** Whether the agent switches nothing, and only waits for a message from the node's crash kernel. */

@@ -250,6 +250,9 @@ final class Fenced {
             }
             case FenceEffect.ReportFenced report -> cman.tell(new CmanRequest.ReportFenced(
                     report.node(), report.through(), report.how()));
+            case FenceEffect.ReportCutOff cut
+                    when node.site().reservations().breaks(Reservations.BrokenRule.SUCCESS_RELEASES) ->
+                    cman.tell(new CmanRequest.ReportFenced(cut.node(), cut.through(), "agent"));
             case FenceEffect.ReportCutOff cut ->
                     node.cmand().ifPresent(one -> one.storageCut(cut.node(), cut.through()));
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(

@@ -1,6 +1,7 @@
 package org.quorate.simulation.daemon;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -19,6 +20,15 @@ public final class Reservations {
     private final SortedSet<NodeId> removed = new TreeSet<>();
     /** The nodes whose agents do not reach the disks. */
     private final SortedSet<NodeId> unreachableFrom = new TreeSet<>();
+    private Optional<BrokenRule> broken = Optional.empty();
+
+    /** A rule that a test breaks, to show that the invariants notice. */
+    public enum BrokenRule {
+        /** The agent's success settles its victim at once, as if it had cut the power. */
+        SUCCESS_RELEASES,
+        /** A node of a pair keeps its lease without its key. */
+        LEASE_IGNORES_KEY
+    }
 
     Reservations(World world) {
         this.world = world;
@@ -26,6 +36,14 @@ public final class Reservations {
 
     static boolean areUsedBy(FenceMethod method) {
         return method.devices().stream().anyMatch(device -> device.agent().equals("fence_scsi"));
+    }
+
+    public void breakRule(BrokenRule rule) {
+        broken = Optional.of(rule);
+    }
+
+    boolean breaks(BrokenRule rule) {
+        return broken.equals(Optional.of(rule));
     }
 
     public boolean hasKey(NodeId node) {
@@ -63,7 +81,7 @@ public final class Reservations {
 
     /** Asks for a node's key; the answer is old when it arrives. {@code failed} runs if the disks do not answer. */
     void ask(SimulatedProcess by, NodeId node, Consumer<Boolean> answer, Runnable failed) {
-        boolean present = hasKey(node);
+        boolean present = hasKey(node) || breaks(BrokenRule.LEASE_IGNORES_KEY);
         later(by, unreachableFrom.contains(by.machine().id()) ? failed : () -> answer.accept(present));
     }
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Survivors;
@@ -34,7 +35,9 @@ final class ReturningNodes {
 
     /** A node that is fenced and still runs has lost its storage. If that has happened to all, one must go on. */
     private static List<NodeReport> unfenced(List<NodeReport> current, List<NodeReport> nodes) {
-        var fenced = nodes.stream().flatMap(node -> node.voting().fencings().stream()).map(Fencing::holder).toList();
+        var fenced = nodes.stream().map(NodeReport::voting).flatMap(voting -> Stream.concat(
+                voting.fencings().stream().map(Fencing::holder),
+                voting.takeover().victims().stream().filter(_ -> voting.hasCutRival()))).toList();
         var rest = current.stream()
                 .filter(node -> fenced.stream().noneMatch(one -> one.is(node.name(), node.incarnation()))).toList();
         return rest.isEmpty() ? current : rest;

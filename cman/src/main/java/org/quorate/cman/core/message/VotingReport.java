@@ -24,11 +24,12 @@ import org.quorate.wire.internal.Keepers;
  * @param watchdog     what it promises about its watchdog
  * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not
  * @param dormant      whether it has no lock, in an epoch without quorum
+ * @param hasCutRival  whether that takeover is the race of a pair, in which it has cut off the other's storage
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
         List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
-        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers, boolean dormant)
-        implements Positional {
+        long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers, boolean dormant,
+        boolean hasCutRival) implements Positional {
 
     /** The stand-in for a node that is too old to send one. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
@@ -43,11 +44,11 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
         keepers = keepers == null ? Keepers.NONE : keepers;
     }
 
-    /** The report of a node that asks for no keepers, and is not dormant. */
+    /** The report of a node that asks for no keepers, is not dormant, and has cut nobody off. */
     public VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
             List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
             long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) {
         this(history, diskStores, disk, settings, fencings, orders, takeover, tookOverWith, recordedIn, unrecordedIn,
-                services, watchdog, Keepers.NONE, false);
+                services, watchdog, Keepers.NONE, false, false);
     }
 }

@@ -46,6 +46,8 @@ public final class LocalVoting {
     private SelfFencing watchdog = SelfFencing.NONE;
     /** The keepers that rgmanager has asked for in the present epoch. */
     private Keepers keepers = Keepers.NONE;
+    /** Whether this node has cut off the storage of its peer, in the race of the present epoch. */
+    private boolean hasCutRival;
 
     private record Reported(Fencing fencing, Moment when) {}
 
@@ -84,6 +86,11 @@ public final class LocalVoting {
         boolean changed = !watchdog.equals(next);
         watchdog = next;
         return changed;
+    }
+
+    /** Tells in later reports whether the peer has lost its storage, so that a merge lets this node go on. */
+    public void hasCutRival(boolean cut) {
+        hasCutRival = cut;
     }
 
     /** Takes an administrator's order into the next report. It is void after the next epoch. */
@@ -142,6 +149,6 @@ public final class LocalVoting {
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, boolean dormant, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers, dormant);
+                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers, dormant, hasCutRival);
     }
 }

@@ -12,6 +12,9 @@ import org.quorate.time.Moment;
 /**
  * The confirmations that a node of a pair gets from its disks, in place of those of a silent peer. The disks confirm
  * it while they have its key, so the peer ends this lease by fencing it.
+ *
+ * <p>The peer may also have removed the key just before the two met again. So the key is in doubt after each change of
+ * the members, until the disks have confirmed it.
  */
 public final class AccessLease {
     /** Questions in one lease. The first is asked when the peer has been silent for one such part. */
@@ -24,6 +27,10 @@ public final class AccessLease {
     private boolean asking;
     /** When the latest question was asked that the disks have confirmed; never later than {@link #asked}. */
     private Optional<Moment> confirmed = Optional.empty();
+    /** When the members last changed; empty if they have not, or the disks did not decide then. */
+    private Optional<Moment> changed = Optional.empty();
+    /** Whether the latest question was asked to settle a doubt. */
+    private boolean askedInDoubt;
 
     public AccessLease(LocalMember me) {
         this.me = me;
@@ -36,12 +43,30 @@ public final class AccessLease {
         return me.settings().storage().decidesRace() && !record.votes().isMajority(others, true);
     }
 
+    void membersChanged(Moment now) {
+        changed = Optional.of(now).filter(_ -> me.settings().storage().decidesRace());
+    }
+
+    /**
+     * Whether the key may be gone. A node unfences itself before it takes state, and the peer's agent may need a moment
+     * to end, so only a later question counts.
+     */
+    boolean isInDoubt(Duration lease) {
+        return me.groups().stateful()
+                && changed.filter(last -> !isConfirmedAfter(last.plus(lease.dividedBy(QUESTIONS)))).isPresent();
+    }
+
+    boolean wasAskedInDoubt() {
+        return askedInDoubt;
+    }
+
     /** Asks the disks, unless they were asked lately. */
     List<MembershipEffect> renew(Duration lease, Moment now) {
         if (asking || asked.filter(last -> now.isBefore(last.plus(lease.dividedBy(QUESTIONS)))).isPresent()) {
             return List.of();
         }
         asking = true;
+        askedInDoubt = isInDoubt(lease);
         asked = Optional.of(now);
         return List.of(new MembershipEffect.AskAccess(me.settings().storage().own()));
     }

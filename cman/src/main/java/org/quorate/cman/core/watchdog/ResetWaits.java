@@ -92,6 +92,7 @@ public final class ResetWaits {
         if (!rival.isPromised() || !isCutOff(me.victims().getFirst().id())) {
             wonAt = Optional.empty();
             confirmations.withholdFrom(Optional.empty());
+            me.voting().hasCutRival(false);
         }
     }
 
@@ -104,6 +105,7 @@ public final class ResetWaits {
         var peer = me.victims().getFirst().name();
         wonAt = Optional.of(now);
         confirmations.withholdFrom(Optional.of(peer));
+        me.voting().hasCutRival(true);
         return List.of(new MembershipEffect.WakeAt(endOfRace().orElseThrow(), new MembershipEvent.ResetDue()),
                 new MembershipEffect.Warn("waiting " + seconds(rival.afterConfirmation()) + " s for the watchdog of "
                         + peer));

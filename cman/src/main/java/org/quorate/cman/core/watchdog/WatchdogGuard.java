@@ -199,7 +199,8 @@ public final class WatchdogGuard {
     /** The disks only extend a lease. After a gap, the peer may have won the race, whatever they say later. */
     private List<MembershipEffect> askDisks(Moment now) {
         boolean needed = me.settings().storage().decidesRace() && isLeased(now)
-                && !confirmations.holdByVotes(lease().dividedBy(AccessLease.QUESTIONS), now);
+                && (access.isInDoubt(lease())
+                        || !confirmations.holdByVotes(lease().dividedBy(AccessLease.QUESTIONS), now));
         return needed ? access.renew(lease(), now) : List.of();
     }
 
@@ -207,9 +208,9 @@ public final class WatchdogGuard {
     public List<MembershipEffect> accessTold(MembershipEvent.Access told, Moment now) {
         access.answered(told == MembershipEvent.Access.KEPT);
         boolean lost = told == MembershipEvent.Access.LOST && terms.isPromised()
-                && !confirmations.holdByVotes(lease(), now);
+                && (access.wasAskedInDoubt() || !confirmations.holdByVotes(lease(), now));
         return lost ? List.of(new MembershipEffect.Die(Ground.REMOVED,
-                "this node has lost its peer, and the shared disks no longer have its key")) : List.of();
+                "this node was apart from its peer, and the shared disks no longer have its key")) : List.of();
     }
 
     private List<MembershipEffect> renew(Moment now) {
@@ -217,6 +218,9 @@ public final class WatchdogGuard {
     }
 
     public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
+        if (!me.epoch().joined().isEmpty() || !me.epoch().left().isEmpty()) {
+            access.membersChanged(now);
+        }
         boolean decides = agreement.record().isPresent();
         bound &= !decides || promised.isPromised() || agreement.nodes().stream().anyMatch(node ->
                 node.peer().equals(me.self().peer()) && node.voting().watchdog().isPromised());

@@ -101,7 +101,7 @@ final class Exchange {
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? last : 0,
                 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers,
-                false);
+                false, false);
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, settings.expected(), file.contains("two_node"), -1, running || member.contains("%"),
                 member.contains("+"), running && !overrides, last, last, takeover.members(), 1, new TreeMap<>(),
