@@ -1,10 +1,7 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,13 +17,8 @@ class StoredValuesModelTest {
     @CsvSource({"3, 5, 0", "3, 5, FORMER_RELEASE", "3, 5, WRITE_BEFORE_RECORD", "3, 5, RECORD_BEFORE_STORED",
         "3, 5, MAJORITY_OF_VIEW", "3, 5, NEWCOMER_KEEPS"})
     void searchGivesExpectedResult(int nodes, int steps, String shortCut, @TempDir Path folder) throws Exception {
-        assumeTrue(new ProcessBuilder("sh", "-c", "command -v spin && command -v gcc").start().waitFor() == 0,
-                "needs spin and gcc");
-        Files.copy(Path.of("..", "model", "stored", "stored.pml"), folder.resolve("stored.pml"));
-
-        var search = new ProcessBuilder("spin", "-DNODES=" + nodes, "-DSTEPS=" + steps, "-DSHORT_CUT=" + shortCut,
-                "-search", "-n", "stored.pml").directory(folder.toFile()).redirectErrorStream(true).start();
-        var output = new String(search.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output =
+                SpinSearch.run("stored", folder, "-DNODES=" + nodes, "-DSTEPS=" + steps, "-DSHORT_CUT=" + shortCut);
 
         if (shortCut.equals("0")) {
             assertThat(output).contains("errors: 0").doesNotContain("not completed", "too small");
