@@ -115,6 +115,28 @@ class FencingTest {
                 .contains("n1 [fence [s [s action=off]]] [unfence [s action=on]]");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | fence_scsi    | true  | false
+            3 | fence_scsi    | false | false
+            3 | fence_brocade | false | false
+            2 | fence_brocade | false | true
+            """)
+    void storageFencingGetsAWatchdog(int nodes, String agent, boolean twoNode, boolean lacksThirdVote) {
+        var result = new CibText(nodes).resources(primitive("s", "stonith:" + agent)).imported();
+        assertThat(result.elements("fence_daemon")).containsExactly("fence_daemon watchdog=/dev/watchdog");
+        assertThat(result.elements("cman").getFirst().contains("two_node=1")).isEqualTo(twoNode);
+        assertThat(result.err().contains("NO FAILOVER YET")).isEqualTo(lacksThirdVote);
+    }
+
+    @Test
+    void aPairWithStorageFencingKeepsItsHeadStart() {
+        var result = new CibText(2)
+                .resources(primitive("s", "stonith:fence_scsi", parameters("pcmk_delay_max=15"))).imported();
+        assertThat(result.elements("fence_daemon"))
+                .containsExactly("fence_daemon race_delay=15 watchdog=/dev/watchdog");
+    }
+
     @Test
     void translatesTheIpmiPlugin() {
         var result = CibText.of(primitive("i", "stonith:external/ipmi",

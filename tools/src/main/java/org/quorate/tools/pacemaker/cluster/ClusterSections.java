@@ -67,29 +67,35 @@ public final class ClusterSections {
         boolean sbd = List.of(devices.hadSbd(), options.is("have-watchdog", false), hasWatchdogTimeout())
                 .contains(true);
         List<String> unfenced = fencing.unfenced();
+        List<String> leftRunning = fencing.leftRunning();
         Optional<SbdDisk> disk = devices.sbdDisk().filter(_ -> quorum.lacksThirdVote());
         devices.reportSbd(disk);
         // Without a third vote, two nodes that have devices do better with two_node, which rules out the watchdog.
         boolean quorumd = quorum.hasArbiter() || disk.isPresent();
         boolean majority = nodes.all().size() > 2 || quorumd;
-        boolean watchdog = nodes.all().size() > 1 && (!unfenced.isEmpty() || sbd && majority);
+        boolean watchdog = nodes.all().size() > 1
+                && (!unfenced.isEmpty() || !leftRunning.isEmpty() || sbd && majority);
 
         String name = name();
         var cluster = new Tag("cluster").set("name", name).set("config_version", 1);
-        boolean twoNode = quorum.addTo(cluster, watchdog, disk.isPresent());
+        boolean twoNode = quorum.addTo(cluster, watchdog && !fencing.isByReservations(), disk.isPresent());
         disk.ifPresent(one -> cluster.add(one.quorumd(name, notes)));
         var headStart = new HeadStart(cib, nodes.all(), devices, fencing, notes);
+        var daemon = new Tag("fence_daemon");
         if (twoNode) {
-            headStart.ofPair().ifPresent(cluster::add);
+            headStart.addTo(daemon);
         } else {
             headStart.reportUnused();
         }
         if (watchdog) {
-            cluster.add(watchdog(unfenced, sbd));
+            addWatchdog(daemon, sbd ? "sbd was in use" : unfenced.isEmpty()
+                    ? "fencing leaves " + String.join(", ", leftRunning) + " running"
+                    : "no fence device is left for " + String.join(", ", unfenced));
         } else if (sbd) {
             notes.about(Fencing.SUBJECT).ignored(cib.property("have-watchdog"), "no watchdog is set, because it needs"
                     + " three votes; only the fence devices are used");
         }
+        cluster.addUnlessEmpty(daemon);
         if (!options.is("fencing-enabled", true)) {
             notes.about(Fencing.SUBJECT).approximated(cib.property("stonith-enabled"), "fencing cannot be switched"
                     + " off: a node that fails, or cannot stop a service, is fenced before its services move");
@@ -119,16 +125,15 @@ public final class ClusterSections {
         return name;
     }
 
-    private Tag watchdog(List<String> unfenced, boolean sbd) {
+    private void addWatchdog(Tag daemon, String cause) {
         Notes own = notes.about("watchdog");
-        String cause = sbd ? "sbd was in use" : "no fence device is left for " + String.join(", ", unfenced);
         own.approximated(cib.property("watchdog"), cause + ", so a node that is cut off resets itself. That is unsafe"
                 + " for a virtual machine that may be paused; give those a fence device instead");
         if (hasWatchdogTimeout()) {
             own.ignored(cib.property("stonith-watchdog-timeout"), "the wait follows from watchdog_timeout, which is"
                     + " also the time in which a node must stop its services");
         }
-        return own.explain(new Tag("fence_daemon").set("watchdog", "/dev/watchdog"));
+        own.explain(daemon.set("watchdog", "/dev/watchdog"));
     }
 
     private void otherOptions() {

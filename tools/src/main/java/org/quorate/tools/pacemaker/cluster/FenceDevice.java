@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.edit.NewElement;
 import org.quorate.tools.pacemaker.cib.Resource;
@@ -19,9 +18,6 @@ import org.quorate.tools.pacemaker.output.Tag;
 
 /** A {@code stonith} resource as a {@code fencedevice}, and as the {@code device} of a node. */
 final class FenceDevice {
-    /** The agents of management boards, whose address decides which machine they switch off. */
-    private static final Pattern BOARD = Pattern.compile(
-            "fence_(ipmilan|ipmilanplus|ilo[0-9]?(_ssh|_mp)?|idrac|imm|drac|redfish|amt|amt_ws|rsa|rsb|irmc|alom)");
     private static final Set<String> CUT_STORAGE = Set.of("fence_scsi", "fence_mpath");
     /** They find the node by the parameter nodename, which fenced always passes. */
     private static final Set<String> WITHOUT_PLUG = Set.of("fence_scsi", "fence_kdump", "fence_heuristics_ping");
@@ -100,7 +96,7 @@ final class FenceDevice {
         if (agent.equals(FencePlugins.BRIDGE)) {
             return FencePlugins.hasOneTarget(parameters, listed::containsKey);
         }
-        return fixedPlug().isPresent() || BOARD.matcher(agent).matches()
+        return fixedPlug().isPresent() || kind().isBoard()
                 && parameters.get("ip").or(() -> parameters.get("ipaddr")).isPresent();
     }
 
@@ -114,6 +110,20 @@ final class FenceDevice {
     boolean unfences() {
         return parameters.or(resource.settings().inherited()).get("provides", "unfencing"::equalsIgnoreCase).isPresent()
                 || CUT_STORAGE.contains(agent);
+    }
+
+    /** Whether a node keeps running when this has fenced it. */
+    boolean onlyCutsAccess() {
+        return kind().onlyCutsAccess(unfences() ? List.of(kind()) : List.of());
+    }
+
+    /** Whether it removes a node's key from the shared disks. */
+    boolean removesKey() {
+        return CUT_STORAGE.contains(agent);
+    }
+
+    private org.quorate.config.fence.FenceDevice kind() {
+        return new org.quorate.config.fence.FenceDevice(name, agent, List.of(), List.of());
     }
 
     /** The names of its delays for Pacemaker. */

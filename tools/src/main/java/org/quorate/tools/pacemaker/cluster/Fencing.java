@@ -176,6 +176,23 @@ final class Fencing {
         return nodes.stream().filter(node -> switchingMethods(node).isEmpty()).map(Node::name).toList();
     }
 
+    /** The nodes whose methods all leave them running. */
+    List<String> leftRunning() {
+        return nodes.stream().filter(node -> !switchingMethods(node).isEmpty()
+                && switchingMethods(node).stream().allMatch(Fencing::leavesRunning)).map(Node::name).toList();
+    }
+
+    /** Whether each node has methods that leave it running, and all of those remove its key from the disks. */
+    boolean isByReservations() {
+        return nodes.stream().map(node -> switchingMethods(node).stream().filter(Fencing::leavesRunning)
+                        .flatMap(List::stream).toList())
+                .allMatch(used -> !used.isEmpty() && used.stream().allMatch(FenceDevice::removesKey));
+    }
+
+    private static boolean leavesRunning(List<FenceDevice> method) {
+        return method.stream().allMatch(device -> device.onlyCutsAccess() || device.onlyAssists());
+    }
+
     /** Gives a {@code clusternode} its {@code fence} and {@code unfence}. */
     void addTo(Node node, Tag element) {
         var fence = new Tag("fence");

@@ -2,7 +2,6 @@ package org.quorate.tools.pacemaker.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import org.quorate.tools.pacemaker.cib.Cib;
 import org.quorate.tools.pacemaker.cib.Seconds;
@@ -13,13 +12,13 @@ import org.quorate.tools.pacemaker.output.Tag;
 record HeadStart(Cib cib, List<Node> nodes, FenceDevices devices, Fencing fencing, Notes notes) {
     private static final String PRIORITY = "priority-fencing-delay";
 
-    /** The {@code fence_daemon} of a pair with {@code two_node}; empty if its delays gave neither node a lead. */
-    Optional<Tag> ofPair() {
+    /** Sets {@code race_delay} of a pair with {@code two_node}, unless its delays gave neither node a lead. */
+    void addTo(Tag daemon) {
         // Pacemaker adds the delay by priority to that of the device.
         long seconds = prioritySeconds() + longestLead(FenceDevice::pacemakersDelay);
         if (seconds == 0) {
             ignore("it gives neither node a head start, so fenced chooses one");
-            return Optional.empty();
+            return;
         }
         // An agent's own delay may hold back the node that goes first here, and must not use up its head start.
         long agents = longestLead((device, _) -> device.agentsDelay());
@@ -36,8 +35,7 @@ record HeadStart(Cib cib, List<Node> nodes, FenceDevices devices, Fencing fencin
                 + (agents == 0 ? "" : ". " + agents + " s more make up for the agents' own delay, which stays")
                 + ". If a device needs longer to cut the power, both nodes can go off; without race_delay, fenced"
                 + " chooses a safe time");
-        return Optional.of(own.explain(new Tag("fence_daemon")
-                .set("race_delay", Math.min(seconds + agents, Integer.MAX_VALUE))));
+        own.explain(daemon.set("race_delay", Math.min(seconds + agents, Integer.MAX_VALUE)));
     }
 
     /** Reports the delays of a cluster in which no two nodes race. */

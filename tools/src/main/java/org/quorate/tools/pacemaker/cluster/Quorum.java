@@ -62,7 +62,8 @@ final class Quorum {
     /**
      * Adds the sections, and returns whether they have {@code two_node}.
      *
-     * @param disk whether the caller adds a quorum disk
+     * @param watchdog whether the caller adds a watchdog that needs a third vote
+     * @param disk     whether the caller adds a quorum disk
      */
     boolean addTo(Tag cluster, boolean watchdog, boolean disk) {
         // Unicast works in every network, and is what corosync 3 does.
