@@ -7,7 +7,7 @@ import org.quorate.api.cman.Takeover;
 public enum HoldOff {
     /** The method runs as configured. */
     NO,
-    /** Nothing is switched on. A method that can only reboot, or only cuts storage, counts all the same. */
+    /** Nothing is switched on. A method that can only reboot counts all the same. */
     IF_POSSIBLE,
     /** Nothing is switched on, and a method that cannot keep the node off fails without being run. */
     REQUIRED;

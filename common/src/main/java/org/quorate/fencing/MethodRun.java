@@ -226,12 +226,8 @@ public final class MethodRun {
         return cutOff(switchedOff, true);
     }
 
-    /**
-     * Why {@link #holdOff} would not keep the node off; empty if it would.
-     *
-     * @param unfence the node's devices of {@code <unfence>}: a running node undoes what these have cut
-     */
-    public Optional<String> whyNotHeldOff(List<FenceDevice> unfence) throws InterruptedException {
+    /** Why {@link #holdOff} would not keep the node off; empty if it would. */
+    public Optional<String> whyNotHeldOff() throws InterruptedException {
         readMetadata();
         for (var device : devices) {
             if (actionOf(device).isEmpty()) {
@@ -241,9 +237,7 @@ public final class MethodRun {
                 return Optional.of(device.agent() + " can only reboot");
             }
         }
-        var storage = unfence.stream().map(FenceDevice::name).toList();
-        return !devices.isEmpty() && devices.stream().map(FenceDevice::name).allMatch(storage::contains)
-                ? Optional.of("the method only cuts storage") : Optional.empty();
+        return Optional.empty();
     }
 
     /** Switches all devices on, which are the plugs that {@link #holdOff} has noted. A failure is only logged. */

@@ -209,22 +209,21 @@ class SwitchingTest {
         assertThat(outcome.get().success()).isFalse();
     }
 
-    @ParameterizedTest(name = "{0}, unfence {1}")
+    @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        # agents           | unfence | why the node is not kept off
-          fence_x          | none    |
-          fence_x          | fence_x | the method only cuts storage
-          fence_y fence_x  | fence_y |
-          fence_x fence_r  | none    | fence_r can only reboot
-          fence_mute       | none    | the default action of fence_mute is unknown
+        # agents           | why the node is not kept off
+          fence_x          |
+          fence_y fence_x  |
+          fence_x fence_r  | fence_r can only reboot
+          fence_mute       | the default action of fence_mute is unknown
         """)
-    void knowsWhichMethodsCannotHoldOff(String agents, String unfence, String why) throws Exception {
+    void knowsWhichMethodsCannotHoldOff(String agents, String why) throws Exception {
         install("fence_y", AGENT);
         install("fence_r", AGENT.replace("\"off\"", "\"reboot\""));
         install("fence_mute", "#!/bin/sh\n");
         var method = method(Stream.of(agents.split(" ")).map(SwitchingTest::plain).toList());
 
-        assertThat(method.whyNotHeldOff(List.of(plain(unfence)))).isEqualTo(Optional.ofNullable(why));
+        assertThat(method.whyNotHeldOff()).isEqualTo(Optional.ofNullable(why));
     }
 
     @Test

@@ -181,8 +181,7 @@ public final class MethodRuns implements Closeable {
             }
             return outcome;
         }
-        var unfit = what.holdOff() == HoldOff.REQUIRED ? run.whyNotHeldOff(nodes.unfence(what.victim().name()))
-                : Optional.<String>empty();
+        var unfit = what.holdOff() == HoldOff.REQUIRED ? run.whyNotHeldOff() : Optional.<String>empty();
         return unfit.isEmpty() ? run.holdOff(plugs) : new MethodRun.Outcome(false, false, unfit.get()
                 + ", but the node must stay off; switch it off, then run: fence_ack_manual " + what.victim());
     }
