@@ -49,7 +49,7 @@ record ProofFindings(List<MemberProbes> members) {
                         .advised(Remedy.TRY_SWITCHOVER));
             }
         }
-        var unfenced = config.nodes().stream().filter(node -> !provable.fencingOf(node).allMatch(needless::contains))
+        var unfenced = config.nodes().stream().filter(node -> !provable.resetsOf(node).allMatch(needless::contains))
                 .map(NodeConfig::name).toList();
         if (!unfenced.isEmpty() && telling.size() > 1 && telling.containsAll(config.nodeNames())) {
             notices.add(ProblemKind.FENCING_UNPROVEN.ofCluster(ShortList.ofNodes(unfenced)));

@@ -49,6 +49,11 @@ public final class Provable {
                 WatchdogConfig.of(config).map(_ -> new Proof(Proof.WATCHDOG, "", node.name(), 0)).stream());
     }
 
+    /** Those of them that reset the node, and that a drill can therefore try. */
+    public Stream<Proof> resetsOf(NodeConfig node) {
+        return fencingOf(node).filter(way -> method(way).filter(node::isLeftRunningBy).isEmpty());
+    }
+
     /** The method that a proof of that kind is about. */
     public Optional<FenceMethod> method(Proof proof) {
         return config.node(proof.node()).filter(_ -> proof.subject().matches("[1-9][0-9]{0,3}"))

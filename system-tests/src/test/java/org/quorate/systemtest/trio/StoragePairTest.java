@@ -53,6 +53,10 @@ class StoragePairTest {
         try (var trio = Trio.boot(folder, StoragePairTest::prepare)) {
             try {
                 split(trio);
+                drill(trio, 1, "amcluster2");
+                drill(trio, 2, "amcluster1");
+                trio.await("no notice asks for more", () -> !trio.at(1, "quorate", "check", "-v", "-t", "20").out()
+                        .contains("Not every way to fence"));
             } finally {
                 trio.report(Path.of("target", "storage-pair"));
             }
@@ -80,6 +84,18 @@ class StoragePairTest {
 
         trio.await("the loser is back with its key", () -> trio.at(1, "fence_node", "-S", "amcluster2").success()
                 && trio.at(1, "cman_tool", "status").out().contains("Nodes: 2"));
+        Violations.assertNone(trio.counter().twice());
+    }
+
+    /** The drill leaves the storage method out, and proves the watchdog. */
+    private static void drill(Trio trio, int from, String node) {
+        trio.await("both nodes are ready", () -> trio.at(from, "quorate", "check", "-t", "20").success());
+
+        var drill = trio.blade(from).run(Duration.ofMinutes(5),
+                "quorate", "drill", "--fence", "--node", node, "--force");
+
+        assertThat(drill.out() + drill.err()).contains("Method 1 of " + node + " is left out", "All steps have passed");
+        assertThat(trio.at(from, "fence_node", "-S", node).success()).as("it has its key").isTrue();
         Violations.assertNone(trio.counter().twice());
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.config.fence.FenceDevice;
 import org.quorate.proof.Provable;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
@@ -17,9 +16,7 @@ record FirstDrill(ClusterConfig config) {
     /** Whether the drill would reset some node. It leaves out a method that only cuts storage. */
     boolean isPossible() {
         var provable = new Provable(config);
-        return config.nodes().size() > 1 && config.nodes().stream().flatMap(provable::fencingOf)
-                .anyMatch(way -> provable.method(way)
-                        .filter(method -> method.devices().stream().allMatch(FenceDevice::leavesRunning)).isEmpty());
+        return config.nodes().size() > 1 && config.nodes().stream().flatMap(provable::resetsOf).findAny().isPresent();
     }
 
     /** The lines for the list of what is still to do. */

@@ -25,6 +25,7 @@ class FirstDrillTest {
         # nodes | agent         | watchdog | possible | because
         a b     | fence_ipmilan | false    | true     | boards reset their nodes
         a b c   | none          | true     | true     | so do watchdogs
+        a b     | fence_scsi    | false    | true     | storage fencing gets watchdogs
         a b     | none          | false    | false    | only a person fences
         a       | fence_ipmilan | false    | false    | no other node could watch
         """)
