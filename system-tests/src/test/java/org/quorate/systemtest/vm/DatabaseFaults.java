@@ -115,14 +115,14 @@ abstract class DatabaseFaults {
         cluster.update(VirtualCluster.WITH_WATCHDOG, VirtualCluster.BY_DISK, recipe.block("xml"));
         site.sh(owner, "fence_node -U");
         NODES.stream().filter(node -> node != owner).forEach(node -> site.sh(node, "fence_node -U"));
+        String boot = site.boot(owner);
 
         int victim = inject("paused, with fence_scsi", node -> site.monitor(node, "stop"));
         assertThat(cluster.fencingsOf(victim)).contains("fence_scsi");
         int before = client.count();
         site.monitor(victim, "cont");
 
-        site.await("its old mount is refused", () -> site.at(victim,
-                "journalctl -k -b all -g 'reservation conflict' -q").success());
+        site.await("it has reset itself", () -> !List.of("", boot).contains(site.boot(victim)));
         conclude("the paused machine resumes", before);
     }
 
