@@ -1,6 +1,7 @@
 /*
  * Preloaded into all programs of a node. In the tables of mounts, one of the type "fuse.gfs2-MAJOR:MINOR" gets the type
- * "gfs2" and that device number, which is the one in /sys/fs/gfs2.
+ * "gfs2" and that device number, which is the one in /sys/fs/gfs2. A resource agent compares the number with
+ * that of the device on the node, which only differs here, so it gets that one.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -11,7 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 static bool is_table(const char *path)
@@ -22,13 +25,17 @@ static bool is_table(const char *path)
 
 static void print_corrected(int file, char *line)
 {
-    char *type = strstr(line, " fuse.gfs2-"), number[32];
+    char *type = strstr(line, " fuse.gfs2-"), number[32], source[256] = "";
+    struct stat device;
     int before, behind = 0;
     if (type == NULL) {
         dprintf(file, "%s", line);
         return;
     }
-    sscanf(type, " fuse.gfs2-%31s", number);
+    sscanf(type, " fuse.gfs2-%31s %255s", number, source);
+    if (getenv("OCF_RESKEY_device") != NULL && stat(source, &device) == 0 && S_ISBLK(device.st_mode)) {
+        snprintf(number, sizeof number, "%u:%u", major(device.st_rdev), minor(device.st_rdev));
+    }
     *type = 0;
     /* Only mountinfo has the number. */
     sscanf(line, "%*d %*d %n%*d:%*d%n", &before, &behind);
