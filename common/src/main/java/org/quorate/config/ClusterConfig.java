@@ -80,6 +80,15 @@ public record ClusterConfig(String name, String alias, int version, CmanConfig c
         return fence.cleanStart() && !cman.twoNode() && cman.expectedVotes() / 2 >= allVotes / 2;
     }
 
+    /**
+     * Whether nodes that have just booted wait for all others. That is the default where some node has only its
+     * watchdog, as no device can tell whether it has gone on alone after an override.
+     */
+    public boolean waitsForAll() {
+        boolean written = root.child("cman").flatMap(section -> section.attribute("wait_for_all")).isPresent();
+        return written ? cman.waitForAll() : WatchdogConfig.isReliedOn(this);
+    }
+
     /** Whether a quorum disk is configured. */
     public boolean hasQuorumDisk() {
         return root.child("quorumd").isPresent();

@@ -9,7 +9,7 @@ import org.quorate.config.ClusterConfig;
 public record AbsentPeer(String name) {
     /** Empty among more nodes, where every majority has a node that has stored the latest orders. */
     public static Optional<AbsentPeer> of(ClusterConfig config, Epoch epoch) {
-        boolean startsAlone = config.nodes().size() == 2 && epoch.quorate() && !config.cman().waitForAll();
+        boolean startsAlone = config.nodes().size() == 2 && epoch.quorate() && !config.waitsForAll();
         return config.nodeNames().stream().filter(name -> startsAlone && !epoch.names().contains(new NodeName(name)))
                 .map(AbsentPeer::new).findFirst();
     }

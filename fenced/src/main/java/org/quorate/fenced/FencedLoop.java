@@ -50,6 +50,7 @@ import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.HeadStart;
+import org.quorate.wire.internal.UnheardNode;
 import org.quorate.wire.pulse.Pulse;
 import org.quorate.wire.pulse.PulseQuestion;
 import org.quorate.wire.pulse.WatchedDaemon;
@@ -223,6 +224,7 @@ final class FencedLoop implements Closeable {
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));
             case ReportFenced done -> cman.ask(new CmanRequest.ReportFenced(done.node(), done.through(), done.how()));
             case FenceEffect.ReportCutOff cut -> cutOffs.send(cut);
+            case FenceEffect.ReportUnheard report -> cman.tell(new UnheardNode(report.node()).request());
             case FenceEffect.SayConfirmed(var message) -> cman.broadcastConfirmed(epoch, message);
             case Say(var message) -> cman.broadcast(epoch, message);
             case WakeAt(var when) -> loop.wakeAt(when, new FenceEvent.TimePassed());

@@ -49,7 +49,7 @@ record FencedOptions(Optional<Duration> postJoinDelay, Optional<Duration> postFa
     /** The part of the configuration that the fence domain decides by. */
     FencePolicy policy(ClusterConfig config) {
         var fence = config.fence();
-        return FencePolicy.of(config, postJoinDelay.orElse(fence.postJoinDelay()),
-                postFailDelay.orElse(fence.postFailDelay()), overrideTime.orElse(fence.overrideTime()));
+        return FencePolicy.of(config, postJoinDelay, postFailDelay.orElse(fence.postFailDelay()),
+                overrideTime.orElse(fence.overrideTime()));
     }
 }

@@ -61,7 +61,7 @@ public final class Scenario {
     /** The seed chooses among the configurations that come with the simulator, and their fencing. */
     public static Simulation of(long seed) {
         return StorageScenario.isDrawnBy(seed) ? StorageScenario.of(seed, "", Simulation.text(fixture(seed)))
-                : complete(seed, "", conf(seed));
+                : ReturnAfterOverride.forSomeSeeds(seed, 100, conf(seed), conf -> complete(seed, "", conf));
     }
 
     /** The same, with one member that decides about all services. */
@@ -155,7 +155,7 @@ public final class Scenario {
     }
 
     static String lastNodeStanding(String conf) {
-        return conf.replace("<cman/>", "<cman last_node_standing=\"1\"/>");
+        return conf.replaceFirst("<cman(?![^>]*two_node)", "<cman last_node_standing=\"1\"");
     }
 
     /**

@@ -21,11 +21,15 @@ final class StoredValuesScenario {
         var plain = conf(Scenario.fixture(seed));
         var conf = chance.oneOf(List.of(plain, plain, Scenario.lastNodeStanding(plain),
                 QuorumDiskScenario.withDefaultDisk(plain), QuorumDiskScenario.withArbiter(plain)));
+        return chance.permille(300) ? of(seed, conf).faults(Commands.all())
+                : ReturnAfterOverride.forSomeSeeds(seed, 400, conf, chosen -> of(seed, chosen));
+    }
+
+    private static Simulation of(long seed, String conf) {
         return Scenario.checked(seed, " --stored", conf)
                 .faults(ManagerFaults.stoppedManagers(), ManagerFaults.blackouts(), Faults.crashes())
                 .faults(List.of(ManagerFaults.slowAttributeDisks(), Faults.daemonCrashes(), Faults.shutDowns(),
                         Faults.partitions(Faults.Partition.FULL), Faults.pauses(), Faults.clockJumps()))
-                .faults(chance.permille(300) ? Commands.all() : List.of())
                 .eventually(new EveryServiceRuns());
     }
 

@@ -35,8 +35,8 @@ final class WatchdogScenario {
         var plain = disk ? voted : text;
         boolean commands = chance.permille(333);
         var more = commands ? Commands.all() : chance.oneOf(List.of(List.<Fault>of(), Degradations.all()));
-        // Without devices, only wait_for_all keeps the nodes that an override has left out from starting again.
-        var base = devices ? plain : withoutDevices(commands ? waitingForAll(plain) : plain);
+        // Without devices, only the implied wait_for_all keeps nodes that an override has left out from starting again.
+        var base = devices ? plain : commands ? withoutMethods(plain) : withoutDevices(plain);
         var simulation = cluster(seed, withWatchdog(base, chance.between(2, 5)))
                 .with(site -> drift(site, chance)).faults(Faults.all()).faults(WatchdogFaults.all())
                 .faults(disk ? DiskFaults.all() : List.of())
@@ -82,12 +82,13 @@ final class WatchdogScenario {
                 + "' ");
     }
 
+    /** The same nodes without fence methods, of which any majority may start the cluster. */
     static String withoutDevices(String conf) {
-        return conf.replaceAll("(?s)<fence>.*?</fence>", "");
+        return withoutMethods(conf).replaceFirst("<cman", "<cman wait_for_all='0'");
     }
 
-    static String waitingForAll(String conf) {
-        return conf.replaceFirst("<cman", "<cman wait_for_all='1'");
+    private static String withoutMethods(String conf) {
+        return conf.replaceAll("(?s)<fence>.*?</fence>", "");
     }
 
     static void drift(Site site, Chance chance) {

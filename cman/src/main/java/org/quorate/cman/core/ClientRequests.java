@@ -27,6 +27,7 @@ import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 import org.quorate.wire.internal.Keepers;
+import org.quorate.wire.internal.UnheardNode;
 
 /** The handler of local programs' requests, except those to leave and those about votes. */
 final class ClientRequests {
@@ -117,6 +118,10 @@ final class ClientRequests {
     List<MembershipEffect> send(ClientAsked asked, CmanRequest.Send send) {
         if (send.group().equals(Keepers.GROUP) && me.groups().isOwner(asked.client(), Keepers.OWNER)) {
             Keepers.read(send.payload()).filter(_ -> send.epoch() == me.epoch().number()).ifPresent(this::askFor);
+            return List.of(done(asked));
+        }
+        if (send.group().equals(UnheardNode.GROUP)) {
+            UnheardNode.read(send.payload()).ifPresent(unheard -> me.voting().unheard(unheard.node()));
             return List.of(done(asked));
         }
         if (!me.groups().isOwner(asked.client(), send.group())) {

@@ -12,7 +12,7 @@ final class MembershipSections {
         return ElementRule.of("cman", AT_MOST_ONCE, "cmand", "membership and votes", """
                 expected_votes | int 1.. | sum of all votes | now | total votes of all nodes and the quorum disk
                 two_node | flag | 0 | now | either node may go on alone; needs exactly two nodes with one vote each
-                wait_for_all | flag | 0 | daemon | after start-up, become quorate only once all nodes have been present
+                wait_for_all | flag | 0 | daemon | after start-up, wait for all nodes; implied by watchdog-only nodes
                 last_node_standing | flag | 0 | now | nodes that left or are fenced lose their votes until they return
                 transport | word udp udpb udpu rdma | udp | cluster | multicast, broadcast, unicast, Infiniband
                 broadcast | word yes no | no | cluster | yes means transport udpb

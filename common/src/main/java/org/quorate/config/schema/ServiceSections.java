@@ -29,7 +29,7 @@ final class ServiceSections {
 
     static ElementRule fenceDaemon() {
         return ElementRule.of("fence_daemon", AT_MOST_ONCE, "fenced", "the fence domain", """
-                post_join_delay | s 0.. | 6 | now | wait before fencing nodes absent at start
+                post_join_delay | s 0.. | 6 | now | wait before fencing nodes absent at start; if set, even if on
                 post_fail_delay | s 0.. | 0 | now | wait before fencing a node that failed
                 override_time | s 0.. | 3 | now | delay between failed rounds, to allow a manual override
                 override_path | path | /var/run/cluster/fenced_override | daemon | pipe for manual overrides

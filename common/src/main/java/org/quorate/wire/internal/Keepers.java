@@ -42,6 +42,16 @@ public record Keepers(long era, List<Integer> nodes, int needed) implements Posi
         return new Keepers(era, nodes, nodes.size() - disks + 1);
     }
 
+    /** Keepers of which any one may have gone on alone. */
+    public static Keepers allOf(long era, List<Integer> nodes) {
+        return new Keepers(era, nodes, nodes.size());
+    }
+
+    /** Whether no keeper can stand for another. Managers never name such keepers: they confirm by a majority. */
+    public boolean areAllNeeded() {
+        return needed > 1 && needed == nodes.size();
+    }
+
     public boolean areKnown() {
         return !nodes.isEmpty();
     }

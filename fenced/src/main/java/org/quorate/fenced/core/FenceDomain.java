@@ -65,6 +65,7 @@ public final class FenceDomain {
     private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt, confirmed);
     private final FencedMembers fencedMembers = new FencedMembers();
     private final HeldNodes heldNodes = new HeldNodes();
+    private final ColdStart coldStart = new ColdStart();
     private final Victims victims;
     private final ManualFencing manual;
     private final Overrides overrides = new Overrides();
@@ -89,7 +90,8 @@ public final class FenceDomain {
         view = new DomainView(self, policy, Epoch.NONE);
         waits = policy;
         heardNodes = new HeardNodes(self);
-        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed, heldNodes);
+        victims = new Victims(() -> ++lastTurn, this::nextAttempt, heardNodes, silentMembers, confirmed, heldNodes,
+                coldStart);
         manual = new ManualFencing(() -> ++lastTurn, fencedMembers);
         race = new Race(self, times);
     }
@@ -144,7 +146,7 @@ public final class FenceDomain {
         victims.advance(view, claims, now, todo);
         manual.advance(view, claims, todo);
         overrides.advance(view, victims, now, todo);
-        return List.copyOf(todo);
+        return coldStart.withUnheard(todo);
     }
 
     private void install(Epoch epoch, Moment now, List<FenceEffect> todo) {
@@ -153,6 +155,7 @@ public final class FenceDomain {
         view = new DomainView(view.self(), view.policy(), epoch);
         heardNodes.install(epoch, todo);
         heldNodes.install(epoch, todo);
+        coldStart.install(epoch, now);
         race.install(epoch);
         history.install(previous, view.self(), view.epoch());
         silentMembers.install(epoch);

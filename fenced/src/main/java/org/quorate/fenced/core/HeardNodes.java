@@ -47,7 +47,7 @@ final class HeardNodes {
     Optional<StrangerWait> waitFor(DomainView view, NodeId victim, Moment now) {
         boolean twoNode = view.policy().twoNode();
         if (view.waitsForOff()) {
-            return Optional.of(twoNode && view.epoch().victims().size() == 1
+            return Optional.of(twoNode && view.epoch().victims().size() == 1 && !view.policy().sparesPowered()
                     ? StrangerWait.limited(cutUnheard, now) : StrangerWait.endless(now));
         }
         return twoNode && view.isRace() && !met.contains(victim)

@@ -8,7 +8,8 @@ import org.quorate.time.Moment;
 
 /**
  * The wait before a node fences a peer that may run the services, while this node may be the one that was fenced. The
- * peer's fence device is queried meanwhile. Only in a two-node cluster does the wait have a time limit.
+ * peer's fence device is queried meanwhile. The wait has a time limit if the members are a majority, and in a two-node
+ * cluster that sets post_join_delay.
  */
 final class StrangerWait {
     /** How long the peer is left alone at first; doubled each time that it was fenced unheard. */
@@ -16,18 +17,22 @@ final class StrangerWait {
     private static final int MOST_DOUBLINGS = 6;
     private static final Duration BETWEEN_QUERIES = Duration.ofSeconds(30);
 
-    /** The time limit; empty for none. */
+    /** Whether the members have quorum, and so may fence the peer whatever its device says. */
+    private final boolean majority;
+    /** The time limit, from the first answer; empty for none, and for a majority. */
     private final Optional<Duration> patience;
     /** The query that has no answer yet; 0 for none. */
     private long asked;
     /** When to query next. */
     private Moment next;
-    /** When the wait ends; empty before the first answer, and without a limit. */
-    private Optional<Moment> until = Optional.empty();
+    /** When the wait ends; empty without a limit, and before the answer from which {@link #patience} counts. */
+    private Optional<Moment> until;
     /** The reason for the wait that was logged last. */
     private Optional<Reason> logged = Optional.empty();
 
-    private StrangerWait(Optional<Duration> patience, Moment now) {
+    private StrangerWait(Optional<Duration> patience, Optional<Moment> deadline, Moment now) {
+        majority = deadline.isPresent();
+        until = deadline;
         this.patience = patience;
         next = now;
     }
@@ -39,20 +44,38 @@ final class StrangerWait {
      */
     static StrangerWait limited(int fencedBefore, Moment now) {
         var patience = FIRST_PATIENCE.multipliedBy(1L << Math.min(fencedBefore, MOST_DOUBLINGS));
-        return new StrangerWait(Optional.of(patience), now);
+        return new StrangerWait(Optional.of(patience), Optional.empty(), now);
     }
 
     /** Begins a wait that only "off" or an administrator ends. */
     static StrangerWait endless(Moment now) {
-        return new StrangerWait(Optional.empty(), now);
+        return new StrangerWait(Optional.empty(), Optional.empty(), now);
     }
 
+    /** Begins the wait of a majority that has just booted. It ends at the deadline even if no device answers. */
+    static StrangerWait ofMajority(Moment deadline, Moment now) {
+        return new StrangerWait(Optional.empty(), Optional.of(deadline), now);
+    }
+
+    /** Whether this is the wait of one of two nodes, with a time limit. */
     boolean isLimited() {
         return patience.isPresent();
     }
 
+    boolean isOfMajority() {
+        return majority;
+    }
+
+    /** Whether the wait of a majority has ended, so that the peer is a victim like any other. */
+    boolean isOver(Moment now) {
+        return majority && !now.isBefore(until.orElseThrow());
+    }
+
     /** The reason to wait on after this answer, which was no trusted "off". */
     Reason reason(Power power) {
+        if (majority) {
+            return power == Power.ON ? Reason.ABSENT_ON : Reason.ABSENT_UNKNOWN;
+        }
         return !isLimited() ? Reason.MAY_RUN_CLUSTER : switch (power) {
             case ON -> Reason.STRANGER_ON;
             case OFF -> Reason.STRANGER_UNCONFIRMED;

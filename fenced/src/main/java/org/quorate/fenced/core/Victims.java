@@ -46,9 +46,11 @@ final class Victims {
     private final SilentMembers silentMembers;
     private final ConfirmedDevices confirmed;
     private final HeldNodes heldNodes;
+    private final ColdStart coldStart;
 
     Victims(LongSupplier turns, LongSupplier attempts, HeardNodes heardNodes, SilentMembers silentMembers,
-            ConfirmedDevices confirmed, HeldNodes heldNodes) {
+            ConfirmedDevices confirmed, HeldNodes heldNodes, ColdStart coldStart) {
+        this.coldStart = coldStart;
         this.heldNodes = heldNodes;
         this.confirmed = confirmed;
         this.turns = turns;
@@ -114,7 +116,7 @@ final class Victims {
     private void take(DomainView view, Victim victim, Reason why, Reason delayed, Race race, Moment now,
             List<FenceEffect> todo) {
         var policy = view.policy();
-        var wait = heardNodes.waitFor(view, victim.id(), now);
+        var wait = heardNodes.waitFor(view, victim.id(), now).or(() -> coldStart.waitFor(view, victim.name(), now));
         boolean stranger = wait.isPresent();
         var turn = view.isRace() && !stranger && why != Reason.EXPIRED
                 ? race.against(race.rivalFor(victim.id(), view.epoch()), policy) : Turn.FIRST;
@@ -195,11 +197,12 @@ final class Victims {
 
     /** Asks the devices of all strangers in one round, so that their answers tell of the same moment. */
     private void askPower(Moment now, List<FenceEffect> todo) {
-        var waits = waiting().flatMap(progress -> progress.stranger.stream()).toList();
+        var strangers = waiting().filter(one -> one.stranger.filter(wait -> !wait.isOver(now)).isPresent()).toList();
+        var waits = strangers.stream().flatMap(progress -> progress.stranger.stream()).toList();
         if (waits.stream().anyMatch(StrangerWait::isAsking) || waits.stream().noneMatch(one -> one.isQueryDue(now))) {
             return;
         }
-        waiting().forEach(progress -> progress.stranger.ifPresent(wait -> {
+        strangers.forEach(progress -> progress.stranger.ifPresent(wait -> {
             long attempt = attempts.getAsLong();
             wait.ask(attempt);
             todo.add(new AskPower(attempt, progress.node(), progress.victim.name()));
@@ -377,7 +380,10 @@ final class Victims {
 
     private void strangerTold(DomainView view, VictimProgress progress, StrangerWait wait, Power power, Moment now,
             List<FenceEffect> todo) {
-        boolean off = power == Power.OFF && confirmed.has(view.policy(), progress.victim.name());
+        // A majority starts also for the first time, when no device can have been confirmed.
+        boolean off = power == Power.OFF
+                && (wait.isOfMajority() || confirmed.has(view.policy(), progress.victim.name()));
+        coldStart.told(progress.victim.name(), power);
         var endOfDelay = progress.endOfDelay(view.policy());
         // The peer may be switched on during post_join_delay, so only an answer after that ends the wait.
         todo.add(new WakeAt(wait.answered(off ? endOfDelay : Optional.empty(), now)));
@@ -400,7 +406,10 @@ final class Victims {
 
     /** A person says that it is off: there is no use in waiting for it. */
     void hurry(NodeId node) {
-        Optional.ofNullable(progressByVictim.get(node)).ifPresent(VictimProgress::hurry);
+        Optional.ofNullable(progressByVictim.get(node)).ifPresent(progress -> {
+            progress.hurry();
+            coldStart.vouched(progress.victim.name());
+        });
     }
 
     /** Whether agents have failed to cut a victim off, or hang, or nobody has any: then a person's word counts. */
@@ -435,7 +444,7 @@ final class Victims {
         if (release.success()) {
             // Also when our own claim is on its way: it will find nobody who wants the node.
             progress.cutOff(release.through());
-        } else if (progress.stranger.isPresent()) {
+        } else if (progress.stranger.filter(wait -> !wait.isOver(now)).isPresent()) {
             // Another's failure starts no rounds here: they would run all methods against a node that may be alive.
             progress.workedOnSince = Optional.empty();
             progress.tried |= release.through() > 0;

@@ -157,8 +157,8 @@ final class Scenario {
                     listens, switching, ids(words, "storage").stream().map(NodeId::number).toList()));
         }
         var written = words.getOrDefault("race_delay", "5000");
-        return new FencePolicy(millis(words, "post_join_delay", "6000"), millis(words, "post_fail_delay", "0"),
-                millis(words, "retry", "5000"),
+        return new FencePolicy(millis(words, "post_join_delay", "6000"), words.containsKey("spares_powered"),
+                millis(words, "post_fail_delay", "0"), millis(words, "retry", "5000"),
                 written.equals("none") ? Optional.empty() : Optional.of(millis(words, "race_delay", "5000")),
                 millis(words, "noticing", "0"), millis(words, "token", "10000"),
                 words.containsKey("two_node"), words.containsKey("last_node_standing"),

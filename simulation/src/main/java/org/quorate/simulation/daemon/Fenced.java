@@ -27,6 +27,7 @@ import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.wire.internal.MethodTime;
+import org.quorate.wire.internal.UnheardNode;
 import org.quorate.wire.pulse.Pulse;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
@@ -255,6 +256,7 @@ final class Fenced {
                     cman.tell(new CmanRequest.ReportFenced(cut.node(), cut.through(), "agent"));
             case FenceEffect.ReportCutOff cut ->
                     node.cmand().ifPresent(one -> one.storageCut(cut.node(), cut.through()));
+            case FenceEffect.ReportUnheard report -> cman.tell(new UnheardNode(report.node()).request());
             case FenceEffect.Say(var word) -> cman.tell(new CmanRequest.Send(
                     DomainView.GROUP, epoch.number(), 0, node.site().pack(word)));
             case FenceEffect.SayConfirmed(var word) -> cman.tell(new CmanRequest.SendConfirmed(

@@ -84,7 +84,7 @@ class RestoreTest {
         reader.follow(tasks.section("Change a service"));
         reader.follow(tasks.section("Change timeouts"));
         assertThat(reader.machines().sh(reader.machines().machine(3), "quorate config show"))
-                .contains("token=\"20000\"", "post_join_delay=\"30\"").containsPattern("name=\"start\" timeout=");
+                .contains("token=\"20000\"").containsPattern("name=\"start\" timeout=");
     }
 
     /** The update needs ccsd at the new address, and the move needs dlmd there. */

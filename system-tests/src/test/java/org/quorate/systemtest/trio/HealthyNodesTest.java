@@ -29,7 +29,7 @@ import org.quorate.systemtest.kit.Violations;
 class HealthyNodesTest {
     private static final String CONF = """
             <cluster name="trio" config_version="1">
-              <cman transport="udpu"/>
+              <cman transport="udpu" wait_for_all="0"/>
               <totem token="3000"/>
               <fence_daemon watchdog="/run/watchdog" watchdog_timeout="4"/>
               <clusternodes>

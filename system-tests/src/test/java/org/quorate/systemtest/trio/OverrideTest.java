@@ -54,8 +54,8 @@ class OverrideTest {
     }
 
     @Test
-    void withWaitForAllTheNodesThatBootWithoutALinkStartNothing() throws IOException {
-        assertThat(override("<cman wait_for_all=\"1\"/>")).doesNotContain(TWICE);
+    void byDefaultTheNodesThatBootWithoutALinkStartNothing() throws IOException {
+        assertThat(override("<cman/>")).doesNotContain(TWICE);
         assertThat(check(1)).doesNotContain("override");
 
         trio.blade(1).links(Links.NONE);
@@ -69,8 +69,9 @@ class OverrideTest {
     }
 
     @Test
-    void withoutItTheRiskIsCriticalUntilAllHaveRejoined() throws IOException {
-        assertThat(override("<cman/>")).contains("amcluster2, amcluster3 " + TWICE, "wait_for_all");
+    void withoutWaitForAllTheRiskIsCriticalUntilAllHaveRejoined() throws IOException {
+        assertThat(override("<cman wait_for_all=\"0\"/>"))
+                .contains("amcluster2, amcluster3 " + TWICE, "wait_for_all");
         assertCritical(1, "amcluster2, amcluster3");
         assertMonitoringSeesIt();
 

@@ -88,6 +88,11 @@ public record Agreement(Admission admission, Survivors survivors, Tally tally, L
         return record.map(one -> one.notes().keepers()).orElseGet(() -> Keepers.unknown(NextNotes.highestEra(nodes())));
     }
 
+    /** The keepers that the next record names, unless a member asks for others. */
+    public Keepers inheritedKeepers() {
+        return NextNotes.inherited(new Partition(nodes()));
+    }
+
     /** What the members know of failures and clean leaves. */
     public FailureRecords knowledge() {
         return new Partition(nodes()).knowledge();

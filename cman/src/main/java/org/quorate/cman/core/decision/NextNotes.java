@@ -23,17 +23,22 @@ final class NextNotes {
                 .mapToLong(record -> record.notes().keepers().era()).max().orElse(0);
     }
 
+    private static Keepers keepers(Partition partition) {
+        var inherited = inherited(partition);
+        return partition.members().stream().map(node -> node.voting().keepers())
+                .filter(asked -> asked.era() > inherited.era()).max(Comparator.comparingLong(Keepers::era))
+                .orElse(inherited);
+    }
+
     /**
      * Only a majority of the records knows the newest one. If the records that may have formed name different keepers,
      * any of those may have confirmed writes.
      */
-    private static Keepers keepers(Partition partition) {
+    static Keepers inherited(Partition partition) {
         long era = highestEra(partition.members());
         var named = partition.history().all().map(record -> record.notes().keepers()).distinct().toList();
-        var inherited = partition.hasMajority() && named.size() == 1 && named.getFirst().era() == era
+        return partition.hasMajority() && named.size() == 1 && named.getFirst().era() == era
                 ? named.getFirst() : Keepers.unknown(era);
-        return partition.members().stream().map(node -> node.voting().keepers()).filter(asked -> asked.era() > era)
-                .max(Comparator.comparingLong(Keepers::era)).orElse(inherited);
     }
 
     /** The nodes that these members leave out by a takeover, and those left out before that are still absent. */

@@ -81,6 +81,6 @@ record SupposedReports(ClusterConfig config, int version, List<NodeConfig> membe
         return new NodeReport(new Peer(node.name()), new NodeId(node.id()), new NodeName(node.name()), 1, config.name(),
                 version, settings.expectedVotes(), settings.twoNode(), disk ? settings.disk().votes() : -1, formed,
                 !goodbyes.isEmpty(), formed, 1, 1, List.of(), 1, new TreeMap<>(), List.of(), 1, goodbyes,
-                NodeReport.RULES, settings.waitForAll(), voting);
+                NodeReport.RULES, config.cman().waitForAll(), voting);
     }
 }

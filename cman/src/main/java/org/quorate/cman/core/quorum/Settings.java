@@ -76,7 +76,7 @@ public record Settings(
         var cman = config.cman();
         return new Settings(config.version(), nodes, node.votes(), cman.expectedVotes(), cman.twoNode(),
                 config.cleanStartApplies(), cman.shutdownTimeout(), cman.quorumDevPoll(), EXCHANGE_RETRY,
-                silence(config.totem().token()), cman.waitForAll(), Disk.of(config), cman.lastNodeStanding(),
+                silence(config.totem().token()), config.waitsForAll(), Disk.of(config), cman.lastNodeStanding(),
                 WatchdogConfig.of(config), WatchdogConfig.isReliedOn(config), StorageFencing.of(config, node));
     }
 

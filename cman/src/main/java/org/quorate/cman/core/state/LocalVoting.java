@@ -3,6 +3,9 @@ package org.quorate.cman.core.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
@@ -24,10 +27,15 @@ import org.quorate.wire.internal.Keepers;
 
 /** This member's voting records, its victims, and the news that it has for the next record. */
 public final class LocalVoting {
+    /** More eras than a node begins alone. If it returned with a higher one, the record would forget its keepers. */
+    private static final long ERAS_OF_UNHEARD = 1_000_000;
+
     /** The fencings reported here, each with the moment of its report; only of entries in {@link #victims}. */
     private final List<Reported> fencings = new ArrayList<>();
     /** The orders given here in the present epoch. */
     private final List<VoteChange> orders = new ArrayList<>();
+    /** The victims of the present takeover that may have been running when they were fenced. */
+    private final SortedSet<NodeId> unheard = new TreeSet<>();
     /** The victims of the present epoch, in the order of their ids. */
     private List<Failure> victims = List.of();
     /** The records to report. They are on the disk, or this node has not vouched for them yet. */
@@ -46,6 +54,8 @@ public final class LocalVoting {
     private SelfFencing watchdog = SelfFencing.NONE;
     /** The keepers that rgmanager has asked for in the present epoch. */
     private Keepers keepers = Keepers.NONE;
+    /** The keepers that the members of the present takeover know. */
+    private Keepers inherited = Keepers.NONE;
     /** Whether this node has cut off the storage of its peer, in the race of the present epoch. */
     private boolean hasCutRival;
 
@@ -103,6 +113,13 @@ public final class LocalVoting {
         keepers = next;
     }
 
+    /** Takes note that a victim may have newer stored values. The report of its fencing follows, and is the news. */
+    public void unheard(NodeId node) {
+        if (takeover.victims().stream().anyMatch(victim -> victim.id().equals(node))) {
+            unheard.add(node);
+        }
+    }
+
     /** Takes note of a fencing that began in the epoch that the report names, and returns whether that is news. */
     public boolean fenced(CmanRequest.ReportFenced report, NodeId self, long wallMillis, Moment now) {
         var news = victims.stream()
@@ -129,6 +146,8 @@ public final class LocalVoting {
         orders.clear();
         keepers = Keepers.NONE;
         takeover = agreement.takeover();
+        unheard.retainAll(takeover.victims().stream().map(Holder::id).toList());
+        inherited = takeover.victims().isEmpty() ? Keepers.NONE : agreement.inheritedKeepers();
         if (agreement.record().isPresent()) {
             installed = agreement.record();
             history = VotingHistory.of(installed.get());
@@ -149,6 +168,18 @@ public final class LocalVoting {
     VotingReport report(VoteSettings settings, Optional<VotingHistory> disk, boolean dormant, Moment now) {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
-                takeover, tookOverWith, recordedIn, 0, services, watchdog, keepers, dormant, hasCutRival);
+                takeover, tookOverWith, recordedIn, 0, services, watchdog, wantedKeepers(settings), dormant,
+                hasCutRival);
+    }
+
+    /** A cluster that has never had keepers has no replicated data, and so nothing to wait for. */
+    private Keepers wantedKeepers(VoteSettings settings) {
+        if (unheard.isEmpty() || inherited.era() == 0) {
+            return keepers;
+        }
+        var former = inherited.areKnown() ? inherited.nodes().stream()
+                : settings.nodes().stream().map(node -> node.id().number());
+        return Keepers.allOf(inherited.era() + ERAS_OF_UNHEARD,
+                Stream.concat(former, unheard.stream().map(NodeId::number)).distinct().sorted().toList());
     }
 }

@@ -226,6 +226,19 @@ public sealed interface FenceEffect {
         }
     }
 
+    /** Tell cmand that a node may have been running the services when a cluster that was starting fenced it. */
+    record ReportUnheard(NodeId node, NodeName victim) implements FenceEffect {
+        @Override
+        public String line() {
+            return victim + " was not known to be off, so any replicated service waits for its data";
+        }
+
+        @Override
+        public Weight weight() {
+            return Weight.WARN;
+        }
+    }
+
     /** Say it to all members of the domain, this node included, in the present epoch. */
     record Say(FenceMessage word) implements FenceEffect {
         @Override

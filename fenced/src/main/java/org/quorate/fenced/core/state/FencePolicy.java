@@ -20,6 +20,8 @@ import org.quorate.config.fence.FenceMethod;
  * The fencing settings that the core needs.
  *
  * @param postJoinDelay how long a victim is waited for after a node joined or quorum was reached; negative: for ever
+ * @param sparesPowered whether nodes that have just booted wait for an absent node that is not known to be off. They do
+ *                      unless an administrator has set {@code postJoinDelay} or clean_start
  * @param postFailDelay how long it is waited for otherwise; negative: for ever
  * @param retryDelay    between two rounds over all methods of a victim
  * @param raceDelay     how much later the second of two nodes may fence, where both may be alive; nothing where the
@@ -34,6 +36,7 @@ import org.quorate.config.fence.FenceMethod;
  */
 public record FencePolicy(
         Duration postJoinDelay,
+        boolean sparesPowered,
         Duration postFailDelay,
         Duration retryDelay,
         Optional<Duration> raceDelay,
@@ -103,20 +106,24 @@ public record FencePolicy(
     /** The policy that cluster.conf sets. */
     public static FencePolicy of(ClusterConfig config) {
         var fence = config.fence();
-        return of(config, fence.postJoinDelay(), fence.postFailDelay(), fence.overrideTime());
+        return of(config, Optional.empty(), fence.postFailDelay(), fence.overrideTime());
     }
 
     /** The same with other delays, as from the command line. */
-    public static FencePolicy of(ClusterConfig config, Duration postJoinDelay, Duration postFailDelay,
+    public static FencePolicy of(ClusterConfig config, Optional<Duration> postJoinDelay, Duration postFailDelay,
             Duration overrideTime) {
-        boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
         var token = config.totem().token();
-        return new FencePolicy(postJoinDelay, postFailDelay,
-                overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
-                written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
+        return new FencePolicy(postJoinDelay.orElse(config.fence().postJoinDelay()),
+                postJoinDelay.isEmpty() && !isWritten(config, "post_join_delay") && !config.cleanStartApplies(),
+                postFailDelay, overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
+                isWritten(config, "race_delay") ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
                 config.cman().lastNodeStanding(), WatchdogConfig.of(config).isPresent(),
                 config.nodes().stream().map(Node::of).toList(), List.of());
+    }
+
+    private static boolean isWritten(ClusterConfig config, String setting) {
+        return config.root().child("fence_daemon").flatMap(daemon -> daemon.attribute(setting)).isPresent();
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
@@ -125,8 +132,8 @@ public record FencePolicy(
         earlier.nodes.stream().filter(node -> find(nodes, node.name()).isEmpty()).forEach(gone::add);
         earlier.former.stream().filter(node -> find(nodes, node.name()).isEmpty() && find(gone, node.name()).isEmpty())
                 .forEach(gone::add);
-        return new FencePolicy(postJoinDelay, postFailDelay, retryDelay, raceDelay, noticing, token, twoNode,
-                lastTwoRace, watchdog, nodes, gone);
+        return new FencePolicy(postJoinDelay, sparesPowered, postFailDelay, retryDelay, raceDelay, noticing, token,
+                twoNode, lastTwoRace, watchdog, nodes, gone);
     }
 
     /** How long a member is waited for that says nothing in a new epoch, and the time between two of its words. */

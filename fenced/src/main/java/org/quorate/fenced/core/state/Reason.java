@@ -42,6 +42,12 @@ public enum Reason {
     /** A delay's reason: a takeover without quorum waits for its victims to be off, without a time limit. */
     MAY_RUN_CLUSTER("no confirmed fence device says that it is off, so it may run the cluster; if it is off, run"
             + " fence_ack_manual; to fence all absent nodes, run cman_tool expected"),
+    /** A delay's reason: a majority that has just booted waits for an absent node that has power. */
+    ABSENT_ON("it has power, so it may be booting, or run the services after an override; if it hangs, run"
+            + " fence_node"),
+    /** The same where the device does not tell. */
+    ABSENT_UNKNOWN("its power status is unknown, so it may be booting, or run the services after an override; if it"
+            + " hangs, run fence_node"),
     /** A delay's reason: the wait that "off" had ended goes on. */
     OFF_IN_DOUBT("its fence device said off but could not fence it, so it may be alive"),
 

@@ -24,9 +24,10 @@ record ReadQuorum(StoredAttributes newest, List<Integer> missed, List<Integer> s
      */
     static ReadQuorum of(Keepers keepers, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured) {
         var all = List.copyOf(reports.keySet());
-        // No era can have begun without a keeper that has been a manager all the time.
+        // No era can have begun without a keeper that has been a manager all the time. But a table that became
+        // complete during a takeover has not heard of a victim that may have gone on alone.
         var running = where(all, node -> reports.get(node).keeps()
-                || reports.get(node).complete() && keepers.nodes().contains(node));
+                || reports.get(node).complete() && keepers.nodes().contains(node) && !keepers.areAllNeeded());
         if (!running.isEmpty()) {
             return new ReadQuorum(newest(reports, running), List.of(), running);
         }

@@ -96,6 +96,17 @@ class AttributeTableTest {
     }
 
     @Test
+    void tableOfATakeoverWaitsAgainForAVictimThatMayHaveRun() {
+        var table = started(copy(1, "7:1"));
+        agreeAlone(table, keepers("7?"));
+        assertThat(table.isComplete()).isTrue();
+
+        agreeAlone(table, keepers("8:12/2"));
+
+        assertThat(table.missed()).containsExactly(2);
+    }
+
+    @Test
     void waitingNodeReportsItsOwnCopyAndNotTheOneThatItShows() {
         var keepers = keepers("7:12/1");
         var blank = started(StoredAttributes.NONE);

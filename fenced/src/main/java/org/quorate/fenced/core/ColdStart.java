@@ -1,0 +1,90 @@
+package org.quorate.fenced.core;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover.Kind;
+import org.quorate.api.cman.Victim;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
+import org.quorate.fenced.core.state.FenceEffect.ReportUnheard;
+import org.quorate.fenced.core.state.Power;
+import org.quorate.time.Moment;
+
+/**
+ * The start of a cluster by a majority that has just booted. An absent node that has power may boot slowly, hang, or
+ * run the services after an override, and the members cannot tell which. So they wait for it. If they fence it in the
+ * end, cmand is told that it may have newer data.
+ */
+final class ColdStart {
+    /** Leaves half a minute for the fencing, so that a node that hangs keeps services down for five minutes. */
+    static final Duration PATIENCE = Duration.ofSeconds(270);
+
+    /** The victims of this start whose devices were to be asked, with the last answer. "On" is never replaced. */
+    private final SortedMap<NodeName, Power> answers = new TreeMap<>();
+    /** Those of {@link #answers} of which an administrator has said that they are off. */
+    private final SortedSet<NodeName> vouchedFor = new TreeSet<>();
+    /** When the wait for all victims ends; empty outside such a start. */
+    private Optional<Moment> deadline = Optional.empty();
+    /** Whether this node has been in a running cluster since it started. An override would have switched it off. */
+    private boolean hasRun;
+
+    void install(Epoch epoch, Moment now) {
+        hasRun |= epoch.quorate() && !epoch.takeover().underWay();
+        if (hasRun || epoch.takeover().kind() != Kind.STARTUP) {
+            deadline = Optional.empty();
+        } else if (deadline.isEmpty()) {
+            deadline = Optional.of(now.plus(PATIENCE));
+        }
+        answers.keySet().retainAll(epoch.victims().stream().filter(_ -> deadline.isPresent()).map(Victim::name)
+                .toList());
+        vouchedFor.retainAll(answers.keySet());
+    }
+
+    /** Begins the wait for a victim; empty outside such a start, and if no device could fence the victim anyway. */
+    Optional<StrangerWait> waitFor(DomainView view, NodeName victim, Moment now) {
+        if (deadline.isEmpty() || !view.policy().sparesPowered() || view.policy().lastLevelOf(victim) == 0) {
+            return Optional.empty();
+        }
+        answers.putIfAbsent(victim, Power.UNKNOWN);
+        return Optional.of(StrangerWait.ofMajority(deadline.get(), now));
+    }
+
+    void told(NodeName victim, Power power) {
+        answers.computeIfPresent(victim, (_, before) -> before == Power.ON ? before : power);
+    }
+
+    void vouched(NodeName victim) {
+        if (answers.containsKey(victim)) {
+            vouchedFor.add(victim);
+        }
+    }
+
+    /** These effects, in which each report of fencing a node that may have been running follows a report of that. */
+    List<FenceEffect> withUnheard(List<FenceEffect> effects) {
+        var all = new ArrayList<FenceEffect>();
+        for (var effect : effects) {
+            if (effect instanceof ReportFenced report && mayHaveRun(report.victim())) {
+                all.add(new ReportUnheard(report.node(), report.victim()));
+            }
+            all.add(effect);
+        }
+        return List.copyOf(all);
+    }
+
+    private boolean mayHaveRun(NodeName victim) {
+        return switch (answers.getOrDefault(victim, Power.OFF)) {
+            case ON -> true;
+            case UNKNOWN -> !vouchedFor.contains(victim);
+            case OFF -> false;
+        };
+    }
+}

@@ -1,0 +1,90 @@
+package org.quorate.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.quorate.api.cman.NodeId;
+import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.simulation.daemon.CmanTool;
+import org.quorate.simulation.daemon.SimulatedNode;
+import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.invariant.BootedNodesWait;
+import org.quorate.time.Chance;
+
+/**
+ * The end of some runs: all nodes but one lose power, that one goes on by an override, and the others boot without a
+ * link to it. The link returns before or after their wait for that node has ended.
+ */
+final class ReturnAfterOverride {
+    private static final ServiceName DATABASE = new ServiceName("service:db");
+    private static final Duration STEP = Duration.ofSeconds(40);
+    private static final List<Duration> WITHOUT_LINK = List.of(Duration.ofSeconds(45), Duration.ofSeconds(330));
+
+    private ReturnAfterOverride() {}
+
+    /**
+     * The simulation of a configuration. Some seeds have this end, and leave post_join_delay unset for the whole run,
+     * as {@code quorate setup} does.
+     *
+     * @param permille how many seeds do
+     */
+    static Simulation forSomeSeeds(long seed, int permille, String conf, Function<String, Simulation> scenario) {
+        var chance = Chance.of(seed ^ Long.MIN_VALUE);
+        if (!chance.permille(permille)) {
+            return scenario.apply(conf);
+        }
+        return watched(scenario.apply(withDefaultDelay(conf))).leftToItselfAfter(site -> {
+            var survivor = site.nodes().stream().filter(node -> runsDatabase(site, node)).findFirst()
+                    .orElse(chance.oneOf(site.nodes()));
+            override(site, survivor);
+            site.nodes().forEach(node -> node.machine().powerOn());
+            runFor(site, chance.oneOf(WITHOUT_LINK));
+            forLinks(site, survivor, site.links()::mend);
+            site.nodes().forEach(node -> node.machine().powerOn());
+        }, new EveryServiceRuns());
+    }
+
+    static String withDefaultDelay(String conf) {
+        return conf.replaceFirst(" post_join_delay=\"\\d+\"", "");
+    }
+
+    /** Adds the invariant of a cluster that leaves post_join_delay unset. */
+    static Simulation watched(Simulation simulation) {
+        var waits = new BootedNodesWait(simulation.config().cman().twoNode());
+        return simulation.with(site -> waits.watch(site.world())).always(waits);
+    }
+
+    /** Cuts the power of all other nodes and the links to them, and lets the survivor go on alone. */
+    static void override(Site site, SimulatedNode survivor) {
+        site.world().trace().say("fault", "all nodes but " + survivor.machine() + " lose power, and it is overridden");
+        site.nodes().stream().filter(node -> node != survivor).forEach(node -> node.machine().powerOff());
+        forLinks(site, survivor, site.links()::cut);
+        runFor(site, STEP);
+        CmanTool.expect(survivor, 1);
+        runFor(site, STEP);
+        if (site.services().contains(DATABASE)) {
+            survivor.rgmanager().ifPresent(manager -> manager.ask(
+                    new RgRequest.Act(ServiceRequest.FORCE, DATABASE, 0, false), _ -> { }));
+            runFor(site, STEP);
+        }
+    }
+
+    private static boolean runsDatabase(Site site, SimulatedNode node) {
+        return site.resources().isRunning(node.machine().id(), DATABASE.text(), "role:pg");
+    }
+
+    private static void forLinks(Site site, SimulatedNode survivor, BiConsumer<NodeId, NodeId> change) {
+        var own = survivor.machine().id();
+        site.nodes().stream().filter(node -> node != survivor).map(node -> node.machine().id()).forEach(other -> {
+            change.accept(own, other);
+            change.accept(other, own);
+        });
+    }
+
+    private static void runFor(Site site, Duration time) {
+        site.world().time().runUntil(site.world().time().now().plus(time));
+    }
+}
