@@ -89,7 +89,7 @@ inline read() {
         :: !WRONG(FORMER_RELEASE) && !seen.nodes && top == 0 && seen.era == 0 && (!stored || complete) ->
             sources = met; enough = COUNT(met) >= MAJORITY
         :: else ->
-            enough = ((last -> last : ALL) & ~(top -> stored : met)) == 0 ||
+            enough = ((last -> last : ALL) & ~(top -> stored : met)) == 0 && (seen.era <= top || met == ALL) ||
                 WRONG(MAJORITY_OF_VIEW) && 2 * COUNT(last & stored) > COUNT(last)
         fi
     fi;

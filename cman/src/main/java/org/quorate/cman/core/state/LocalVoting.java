@@ -27,9 +27,6 @@ import org.quorate.wire.internal.Keepers;
 
 /** This member's voting records, its victims, and the news that it has for the next record. */
 public final class LocalVoting {
-    /** More eras than a node begins alone. If it returned with a higher one, the record would forget its keepers. */
-    private static final long ERAS_OF_UNHEARD = 1_000_000;
-
     /** The fencings reported here, each with the moment of its report; only of entries in {@link #victims}. */
     private final List<Reported> fencings = new ArrayList<>();
     /** The orders given here in the present epoch. */
@@ -179,7 +176,7 @@ public final class LocalVoting {
         }
         var former = inherited.areKnown() ? inherited.nodes().stream()
                 : settings.nodes().stream().map(node -> node.id().number());
-        return Keepers.allOf(inherited.era() + ERAS_OF_UNHEARD,
+        return Keepers.allOf(inherited.era() + 1,
                 Stream.concat(former, unheard.stream().map(NodeId::number)).distinct().sorted().toList());
     }
 }

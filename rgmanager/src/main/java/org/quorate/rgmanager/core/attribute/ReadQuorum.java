@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.wire.internal.Keepers;
 
 /**
@@ -48,7 +49,10 @@ record ReadQuorum(StoredAttributes newest, List<Integer> missed, List<Integer> s
         // Any one of the last keepers may have gone on alone, but it has stored with whom before it did so.
         var last = reports.values().stream().map(AttributeReport::stored).filter(copy -> copy.stamp().era() == era)
                 .flatMap(copy -> copy.view().stream()).distinct().sorted().toList();
-        var missed = without(last.isEmpty() ? configured : last, era == 0 ? all : withCopy);
+        var ofViews = without(last.isEmpty() ? configured : last, era == 0 ? all : withCopy);
+        // A later era than that of any copy may have begun by force, on a node that no view lists.
+        var others = keepers.era() > era ? without(configured, all) : List.<Integer>of();
+        var missed = Stream.concat(ofViews.stream(), others.stream()).distinct().sorted().toList();
         return new ReadQuorum(newest, missed, List.of());
     }
 

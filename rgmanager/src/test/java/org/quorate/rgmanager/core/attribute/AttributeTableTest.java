@@ -30,6 +30,9 @@ class AttributeTableTest {
           2     | 7?      | 1=7:1       |        | 1      | it went on alone
           3     | 7?      | 2=7 3=7     | 1      | 2      | and so may one of three
           4     | 7?      | 1=7:12 2=7:124 | 4   | 1      | a keeper may have handed over to a newcomer
+          3     | 8?      | 2=7:23 3=7:23  | 1   | 2      | a later era may be that of a node outside the view
+          3     | 8?      | 1=8:1 2=7:23   |     | 1      | until a copy of that era is here
+          3     | 8?      | 1=- 2=7:23 3=7:23 |  | 2      | or every node is
           3     | 0?      | 1=7:12 2=7:12  |     | 1      | files of release 0.3.0, whose whole view is back
           3     | 0?      | 1=- 2=-     |        | 1      | a new cluster
           3     | 0?      | 2=0:12 3=-  | 1      | 2      | its first keepers may have gone on
@@ -86,7 +89,7 @@ class AttributeTableTest {
         var recorded = keepers("7:12/1");
         behind.agree(1, new TreeMap<>(Map.of(2, behind.report(recorded), 3, started(copy(3, "-")).report(recorded))),
                 List.of(1, 2, 3), _ -> 1);
-        var unknown = keepers("8?");
+        var unknown = keepers("7?");
         var table = started(copy(1, "7:12"));
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(unknown), 2, started(behind.toOwnDisk()).report(unknown))),
