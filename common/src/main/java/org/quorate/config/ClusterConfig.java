@@ -89,6 +89,12 @@ public record ClusterConfig(String name, String alias, int version, CmanConfig c
         return written ? cman.waitForAll() : WatchdogConfig.isReliedOn(this);
     }
 
+    /** Whether nodes that have just booted wait for an absent node that is not known to be off. */
+    public boolean sparesPoweredNodes() {
+        return root.child("fence_daemon").flatMap(section -> section.attribute("post_join_delay")).isEmpty()
+                && !cleanStartApplies();
+    }
+
     /** Whether a quorum disk is configured. */
     public boolean hasQuorumDisk() {
         return root.child("quorumd").isPresent();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.config.fence.FenceConfig;
 import org.quorate.config.network.ArbiterAddress;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Range;
@@ -136,8 +137,9 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
      * @param watchdog whether a node resets itself when it lacks a majority for a few seconds
      * @param turn     how long a partition that has won may need to settle the others; empty if it may have to wait
      *                 for a person
+     * @param atStart  how much longer it may need while it starts the cluster
      */
-    public record Fencing(boolean watchdog, Optional<Duration> turn) {
+    public record Fencing(boolean watchdog, Optional<Duration> turn, Duration atStart) {
         /** Enough for a method whose device does not answer, and for another after it. */
         private static final Duration METHODS = Duration.ofSeconds(45);
         /** With the token timeout, this many of its timeouts are longer than the wait for a watchdog. */
@@ -150,7 +152,8 @@ public record QuorumDiskConfig(Optional<String> device, Optional<String> label, 
                     && (watchdog.isPresent() || config.nodes().stream().allMatch(NodeConfig::hasMethod));
             var turn = METHODS.plus(Collections.max(delays)).plus(watchdog
                     .map(one -> one.lease().plus(one.timeout().multipliedBy(WATCHDOG_TIMEOUTS))).orElse(Duration.ZERO));
-            return new Fencing(watchdog.isPresent(), Optional.of(turn).filter(_ -> automatic));
+            return new Fencing(watchdog.isPresent(), Optional.of(turn).filter(_ -> automatic),
+                    config.sparesPoweredNodes() ? FenceConfig.COLD_START_WAIT : Duration.ZERO);
         }
     }
 

@@ -32,14 +32,13 @@ class BootedNodesTest {
                 stopCommitsAndRestartNode1(script);
             }
             returnAfterOverride(script);
-            int boots = script.node(1).machine().boots();
 
             script.runFor(240);
             assertThat(script.isStarted(WEB, 1)).isTrue();
             script.await("web runs again", 60, () -> script.isStarted(WEB, 2) || script.isStarted(WEB, 3));
             commits.clear();
             script.runFor(60);
-            assertThat(script.node(1).machine().boots()).isEqualTo(boots + 1);
+            assertThat(script.epoch(1).quorate()).as("node 1 has lost its power").isFalse();
             assertThat(commits).isEmpty();
 
             IntStream.of(2, 3).forEach(id -> script.node(id).machine().powerOff());
@@ -115,6 +114,18 @@ class BootedNodesTest {
 
             assertThat(script.isStarted(WEB, 2)).isTrue();
             assertThat(script.node(2).machine().boots()).isEqualTo(1);
+        });
+    }
+
+    @Test
+    void winnerOfTheQuorumDiskKeepsItsVotesDuringTheWait() {
+        play(QuorumDiskScenario.withDefaultDisk(Simulation.text("two-nodes.conf")), script -> {
+            script.site().nodes().forEach(node -> node.machine().powerOff());
+            script.isolate(1);
+
+            script.site().nodes().forEach(node -> node.machine().powerOn());
+
+            script.await("web runs again", 310, () -> script.isStarted(WEB, 1) || script.isStarted(WEB, 2));
         });
     }
 

@@ -16,6 +16,12 @@ import org.quorate.config.xml.Section;
  */
 public record FenceConfig(Duration postJoinDelay, Duration postFailDelay, boolean cleanStart, String overridePath,
         Duration overrideTime, Duration raceDelay) {
+    /**
+     * How long a majority that has just booted waits for a node that has power. It leaves half a minute for the
+     * fencing, so that a node that hangs keeps services down for five minutes.
+     */
+    public static final Duration COLD_START_WAIT = Duration.ofSeconds(270);
+
     public static FenceConfig of(Section daemon) {
         SchemaSection values = SchemaSection.of(daemon);
         values.check("skip_undefined");

@@ -1,6 +1,5 @@
 package org.quorate.fenced.core;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.api.cman.Victim;
+import org.quorate.config.fence.FenceConfig;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
@@ -25,9 +25,6 @@ import org.quorate.time.Moment;
  * end, cmand is told that it may have newer data.
  */
 final class ColdStart {
-    /** Leaves half a minute for the fencing, so that a node that hangs keeps services down for five minutes. */
-    static final Duration PATIENCE = Duration.ofSeconds(270);
-
     /** The victims of this start whose devices were to be asked, with the last answer. "On" is never replaced. */
     private final SortedMap<NodeName, Power> answers = new TreeMap<>();
     /** Those of {@link #answers} of which an administrator has said that they are off. */
@@ -42,7 +39,7 @@ final class ColdStart {
         if (hasRun || epoch.takeover().kind() != Kind.STARTUP) {
             deadline = Optional.empty();
         } else if (deadline.isEmpty()) {
-            deadline = Optional.of(now.plus(PATIENCE));
+            deadline = Optional.of(now.plus(FenceConfig.COLD_START_WAIT));
         }
         answers.keySet().retainAll(epoch.victims().stream().filter(_ -> deadline.isPresent()).map(Victim::name)
                 .toList());

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.Epoch;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
+import org.quorate.config.QuorumDiskConfig;
 import org.quorate.time.Moment;
 
 /**
@@ -21,16 +23,17 @@ final class FencingTurns {
     private Optional<Moment> began = Optional.empty();
 
     /** Begins, ends or forgets a turn. {@link Election} gives the votes up once a failed one is published. */
-    void follow(Epoch epoch, boolean master, Optional<Duration> turn, Arbitration arbitration, Moment now,
+    void follow(Epoch epoch, boolean master, QuorumDiskConfig.Fencing fencing, Arbitration arbitration, Moment now,
             List<QdiskEffect> effects) {
         var victims = NodeSet.of(epoch.victims().stream().map(Victim::id).toList());
         boolean contested = arbitration.contenders().anyMatch(other -> victims.has(other.node()));
         failed = epoch.quorate() && !contested ? 0 : failed;
         began = master && epoch.quorate() && contested ? began.or(() -> Optional.of(now)) : Optional.empty();
-        if (began.isEmpty() || turn.isEmpty()) {
+        if (began.isEmpty() || fencing.turn().isEmpty()) {
             return;
         }
-        var limit = turn.get().multipliedBy(1L << Math.min(Math.ceilDiv(failed, 2), MOST_DOUBLINGS));
+        var limit = fencing.turn().get().multipliedBy(1L << Math.min(Math.ceilDiv(failed, 2), MOST_DOUBLINGS))
+                .plus(epoch.takeover().kind() == Takeover.Kind.STARTUP ? fencing.atStart() : Duration.ZERO);
         if (!now.isBefore(began.get().plus(limit))) {
             failed = arbitration.lastFailedTurn() + 1;
             began = Optional.empty();

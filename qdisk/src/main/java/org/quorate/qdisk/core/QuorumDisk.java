@@ -347,7 +347,7 @@ public final class QuorumDisk {
             return;
         }
         downgradeIfUnfit(now, effects);
-        turns.follow(partition.epoch(), election.isMaster(), live.fencing().turn(), arbitration(now), now, effects);
+        turns.follow(partition.epoch(), election.isMaster(), live.fencing(), arbitration(now), now, effects);
         var arbitration = arbitration(now);
         election.arbitrate(arbitration, effects);
         if (election.isMaster()) {

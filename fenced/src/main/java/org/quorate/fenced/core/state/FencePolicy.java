@@ -112,18 +112,15 @@ public record FencePolicy(
     /** The same with other delays, as from the command line. */
     public static FencePolicy of(ClusterConfig config, Optional<Duration> postJoinDelay, Duration postFailDelay,
             Duration overrideTime) {
+        boolean written = config.root().child("fence_daemon").flatMap(f -> f.attribute("race_delay")).isPresent();
         var token = config.totem().token();
         return new FencePolicy(postJoinDelay.orElse(config.fence().postJoinDelay()),
-                postJoinDelay.isEmpty() && !isWritten(config, "post_join_delay") && !config.cleanStartApplies(),
+                postJoinDelay.isEmpty() && config.sparesPoweredNodes(),
                 postFailDelay, overrideTime.compareTo(LEAST_RETRY_DELAY) < 0 ? LEAST_RETRY_DELAY : overrideTime,
-                isWritten(config, "race_delay") ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
+                written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
                 config.cman().lastNodeStanding(), WatchdogConfig.of(config).isPresent(),
                 config.nodes().stream().map(Node::of).toList(), List.of());
-    }
-
-    private static boolean isWritten(ClusterConfig config, String setting) {
-        return config.root().child("fence_daemon").flatMap(daemon -> daemon.attribute(setting)).isPresent();
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
