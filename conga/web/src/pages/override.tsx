@@ -90,7 +90,7 @@ function Override({ plan }: { plan: OverridePlan }) {
           {plan.risk === 'run-twice'
             ? t('If they start without a link to {0}, as after a power cut, they would run the services twice.', node)
             : t(
-                'If they start without a link to {0}, as after a power cut, they would switch it off and go on with older data.',
+                'If they start without a link to {0}, as after a power cut, they would switch it off and take over. They would go on with older data if it is off by then, or if post_join_delay is set.',
                 node,
               )}{' '}
           {t('To rule that out in future, set wait_for_all in cluster.conf.')}

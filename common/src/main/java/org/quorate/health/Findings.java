@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.cman.Link;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceRecord;
@@ -17,8 +19,8 @@ import org.quorate.wire.internal.Exclusion;
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
-        return Stream.of(exclusion(), daemons(), links(), quorumDisk(), handsOff(), breaches(), missedOrders(),
-                answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
+        return Stream.of(exclusion(), awaited(), daemons(), links(), quorumDisk(), handsOff(), breaches(),
+                missedOrders(), answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
                 pastFailures())
                 .flatMap(some -> some);
     }
@@ -28,6 +30,20 @@ record Findings(DaemonAnswers answers, long nowMs) {
         return answers.exclusions().of(Exclusion.Stage.IN_FORCE).stream().map(exclusion ->
                 ProblemKind.of(exclusion.harm()).ofCluster(String.join(", ", exclusion.nodes()),
                         String.join(", ", members)));
+    }
+
+    /** The victims of the cluster's start, while nothing says that their fencing needs a person. */
+    private Stream<HealthProblem> awaited() {
+        var epoch = answers.cman().present();
+        if (epoch.takeover().kind() != Takeover.Kind.STARTUP) {
+            return Stream.empty();
+        }
+        var failed = answers.reports().stream().flatMap(report -> report.fencing().attempts().stream())
+                .filter(attempt -> !attempt.failure().isEmpty()).map(FenceReply.Attempt::node).toList();
+        return epoch.victims().stream().map(victim -> victim.name().name()).filter(name -> !failed.contains(name))
+                .filter(name -> answers.config().flatMap(config -> config.node(name))
+                        .filter(node -> !node.methods().isEmpty()).isPresent())
+                .map(name -> ProblemKind.NODE_LOST.ofNode(name).advised(Remedy.AWAIT_ABSENT));
     }
 
     /** cmand knows of every member which daemons have joined their groups. */

@@ -75,7 +75,8 @@ public record Health(List<HealthProblem> problems) {
         }
         // If the excluded nodes run already, the best view may be theirs, which knows of no override.
         return Stream.of(membership.withQuorum(), new ServiceProblems(survey).all(),
-                survey.partition().flatMap(view -> view.evidence().findings().stream()),
+                survey.partition().flatMap(view -> view.evidence().findings().stream())
+                        .filter(one -> !one.isAdvised(Remedy.AWAIT_ABSENT)),
                 exclusions(new TreeMap<>(survey.answers()).values().stream().filter(view -> view.quorum().quorate())))
                 .flatMap(some -> some);
     }

@@ -79,8 +79,12 @@ record MembershipProblems(Survey survey) {
         // The last report of a node that lost power still has the observer as a member.
         var own = survey.answers().get(node.name());
         boolean runs = own != null && own.member() && !own.has(observer);
+        var lost = ProblemKind.NODE_LOST.ofNode(node.name());
+        // The member that fences is the first to know of a failure, so all must agree that the node is only awaited.
+        boolean awaited = survey.partition().allMatch(view -> view.evidence().findings().stream()
+                .anyMatch(one -> one.isAdvised(Remedy.AWAIT_ABSENT) && one.subject().equals(node.name())));
         return survey.explained(runs ? ProblemKind.NODE_CUT_OFF.ofNode(node.name(), observer)
-                : ProblemKind.NODE_LOST.ofNode(node.name()));
+                : awaited ? lost.advised(Remedy.AWAIT_ABSENT) : lost);
     }
 
     private List<HealthProblem> ofMember(ClusterStatus.Node node) {

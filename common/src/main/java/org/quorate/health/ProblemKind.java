@@ -32,7 +32,7 @@ public enum ProblemKind {
     OVERRIDE_RUNS_TWICE(Severity.CRITICAL, "An override has left out {0}, which would run the services twice",
             ProblemKind.KEEP_OFF),
     OVERRIDE_TAKES_OVER(Severity.CRITICAL,
-            "An override has left out {0}, which would switch off {1} and go on with older data",
+            "An override has left out {0}, which would switch off {1} and take over",
             ProblemKind.KEEP_OFF),
     NO_QUORUM(Severity.CRITICAL, "The cluster has no quorum",
             "Repair the network, then start more nodes; they must reach any node that an override has let go on alone."

@@ -139,10 +139,22 @@ class HealthTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
+            cold start, untried        | quorate node fence n3
+            cold start, untried, alone | quorate node fence n3
+            cold start                 | quorate fence confirm n3
+            untried                    | quorate fence confirm n3
+            """)
+    void aStartAdvisesNoConfirmationUntilFencingHasFailed(String facts, String command) {
+        assertThat(new Scene("n3 lost, " + facts).judged().problems()).filteredOn(one -> one.is(ProblemKind.NODE_LOST))
+                .singleElement().satisfies(lost -> assertThat(lost.remedy()).contains(command));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
         # facts, besides that n2 and n3 are offline | worst               | its title ends
           n1 expects 1, n1 risks IN_FORCE RUN_TWICE | override-runs-twice | n2, n3, which would run the services twice
-          n1 expects 1, n1 risks IN_FORCE TAKE_OVER | override-takes-over | switch off n1 and go on with older data
-          n1 risks IN_FORCE TAKE_OVER, alone        | override-takes-over | switch off n1 and go on with older data
+          n1 expects 1, n1 risks IN_FORCE TAKE_OVER | override-takes-over | switch off n1 and take over
+          n1 risks IN_FORCE TAKE_OVER, alone        | override-takes-over | switch off n1 and take over
           n1 risks PLANNED RUN_TWICE                | no-quorum           | no quorum
         """)
     void anOverrideStaysCriticalWithOrWithoutQuorum(String facts, String kind, String title) {

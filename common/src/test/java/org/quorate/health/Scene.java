@@ -18,6 +18,8 @@ import org.quorate.api.cman.Link;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
+import org.quorate.api.cman.Victim;
 import org.quorate.api.fence.FenceReply;
 import org.quorate.api.rgmanager.Decision;
 import org.quorate.api.rgmanager.Explanation;
@@ -95,7 +97,10 @@ final class Scene {
         var risks = after(self + " risks ").map(words -> words.split(" ")).map(words -> new Exclusion(
                 Exclusion.Stage.valueOf(words[0]), Exclusion.Harm.valueOf(words[1]), absent)).toList();
         int votes = members.size() + disk;
-        var epoch = new Epoch(1, members, votes > expected / 2, expected / 2 + 1, votes, null, null, null);
+        var epoch = new Epoch(1, members, votes > expected / 2, expected / 2 + 1, votes, null, null,
+                absent.stream().filter(_ -> has("cold start"))
+                        .map(node -> new Victim(new NodeId(id(node)), new NodeName(node), 1)).toList(), null,
+                has("cold start") ? new Takeover(Takeover.Kind.STARTUP, false, List.of()) : null);
         var cman = new CmanReply.Status("Cluster-Member", 2, "shop", 1, 1, expected, disk, 1, List.of(), 0, List.of(),
                 self, id(self), List.of(), List.of(), epoch);
         var nodes = NAMES.stream().map(node -> new CmanReply.Node(id(node), node, "", 1, 1, 3, 0, List.of(), 0, "",
@@ -263,7 +268,8 @@ final class Scene {
         var checks = Stream.of("check fails", "called off").filter(this::has)
                 .map(fact -> new FenceReply.FailedCheck("n3", "pdu", fact.equals("called off"), "not hunter2", 9));
         return self.equals("n2") ? new FenceReply.Failures(checks.toList(), has("n3 lost")
-                ? List.of(new FenceReply.Attempt("n3", "attempt 4", "refused hunter2")) : List.of(),
+                ? List.of(has("untried") ? new FenceReply.Attempt("n3", "it waits", "")
+                        : new FenceReply.Attempt("n3", "attempt 4", "refused hunter2")) : List.of(),
                 has("one outlet") ? List.of("same plug at hunter2") : List.of()) : FenceReply.Failures.NONE;
     }
 

@@ -115,7 +115,7 @@ class CmanToolTest {
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
         expected -e 1 | RUN_TWICE | node2, node3 would run the services twice.
-        expected -e 1 | TAKE_OVER | node2, node3 would switch this node off and go on with older data.
+        expected -e 1 | TAKE_OVER | node2, node3 would switch this node off and take over. They would go on with older
         votes -v 3    | RUN_TWICE | node2, node3 would run the services twice.
         """)
     void anOverrideFirstSaysWhatItRisks(String line, Exclusion.Harm harm, String risk) throws Exception {

@@ -29,7 +29,7 @@ public record Exclusion(Stage stage, Harm harm, List<String> nodes) {
     public enum Harm {
         /** They fence nobody, so the services run twice. */
         RUN_TWICE,
-        /** They switch the members off, and go on with what they knew before the override. */
+        /** They switch the members off. They wait for the members' data only if those still have power. */
         TAKE_OVER
     }
 
@@ -38,7 +38,8 @@ public record Exclusion(Stage stage, Harm harm, List<String> nodes) {
         return "If started without a link to this node, as after a power cut, " + String.join(", ", nodes) + " "
                 + switch (harm) {
                     case RUN_TWICE -> "would run the services twice.";
-                    case TAKE_OVER -> "would switch this node off and go on with older data.";
+                    case TAKE_OVER -> "would switch this node off and take over. They would go on with older data if"
+                            + " this node is off by then, or if post_join_delay is set.";
                 };
     }
 }

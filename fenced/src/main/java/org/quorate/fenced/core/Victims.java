@@ -315,6 +315,8 @@ final class Victims {
             todo.add(new Say(new Release(progress.node(), progress.turn, progress.through, true)));
         } else {
             todo.add(new MethodFailed(progress.victim.name(), progress.level, result, progress.round));
+            // A method that fails after "off" may have the wrong plug, as when the victim's cmand still answers.
+            coldStart.told(progress.victim.name(), Power.UNKNOWN);
             nextAfterFailure(view, progress, now, todo);
         }
     }

@@ -70,7 +70,7 @@ enum Trouble {
             case SCRIPT -> List.of(new Fault("The service's script is removed", Reboots.OWNER, Trouble::removeScript));
             case POWER -> List.of(new Fault("All nodes lose power", Reboots.ALL,
                     cluster -> cluster.await("the fence devices have been checked", cluster::fenceDevicesAreChecked),
-                    Trouble::powerCut));
+                    (cluster, owner) -> powerCut(cluster, owner, layout.hasWatchdogs())));
             case LINK -> layout != Layout.ARBITER ? List.of() : List.of(linkOutage("bond1"), linkOutage("bond0"));
             case VOTE -> layout != Layout.ARBITER ? List.of()
                     : List.of(new Fault("The arbiter is down for 25 s", Reboots.NONE, Trouble::arbiterOutage));
@@ -218,8 +218,8 @@ enum Trouble {
         owner.run("mv", "/etc/job.removed", "/etc/init.d/job").text();
     }
 
-    /** The nodes return one by one. The old owner is the last, and the service must not wait for it. */
-    private static void powerCut(Cluster cluster, Blade owner) {
+    /** The nodes return one by one. The old owner is the last, and only without fence devices do the others wait. */
+    private static void powerCut(Cluster cluster, Blade owner, boolean waits) {
         cluster.nodes().forEach(Blade::powerOff);
         cluster.await("the service is down", () -> cluster.owner().isEmpty());
         List<Blade> early = cluster.others(owner);
@@ -228,8 +228,13 @@ enum Trouble {
             lasts(BETWEEN_BOOTS);
             node.powerOn();
         }
-        cluster.await("the service, without its old owner", () -> cluster.owner().isPresent());
-        cluster.awaitProblem("node-absent");
+        if (waits) {
+            cluster.await("the wait for all nodes", () -> early.getLast().run("cman_tool", "status").out()
+                    .contains("wait_for_all"));
+        } else {
+            cluster.await("the service, without its old owner", () -> cluster.owner().isPresent());
+            cluster.awaitProblem("node-absent");
+        }
         owner.powerOn();
     }
 

@@ -47,7 +47,7 @@ public enum Reason {
             + " fence_node"),
     /** The same where the device does not tell. */
     ABSENT_UNKNOWN("its power status is unknown, so it may be booting, or run the services after an override; if it"
-            + " hangs, run fence_node"),
+            + " hangs, run fence_node; if it has no power, run fence_ack_manual"),
     /** A delay's reason: the wait that "off" had ended goes on. */
     OFF_IN_DOUBT("its fence device said off but could not fence it, so it may be alive"),
 
