@@ -42,7 +42,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
                 .filter(attempt -> !attempt.failure().isEmpty()).map(FenceReply.Attempt::node).toList();
         return epoch.victims().stream().map(victim -> victim.name().name()).filter(name -> !failed.contains(name))
                 .filter(name -> answers.config().flatMap(config -> config.node(name))
-                        .filter(node -> !node.methods().isEmpty()).isPresent())
+                        .filter(node -> node.methods().size() > node.storageMethods().size()).isPresent())
                 .map(name -> ProblemKind.NODE_LOST.ofNode(name).advised(Remedy.AWAIT_ABSENT));
     }
 

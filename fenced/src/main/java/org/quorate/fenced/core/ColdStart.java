@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover.Kind;
@@ -16,6 +17,7 @@ import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.ReportUnheard;
+import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.time.Moment;
 
@@ -46,13 +48,18 @@ final class ColdStart {
         vouchedFor.retainAll(answers.keySet());
     }
 
-    /** Begins the wait for a victim; empty outside such a start, and if no device could fence the victim anyway. */
+    /** Begins the wait for a victim; empty outside such a start, and if no device could switch it off anyway. */
     Optional<StrangerWait> waitFor(DomainView view, NodeName victim, Moment now) {
-        if (deadline.isEmpty() || !view.policy().sparesPowered() || view.policy().lastLevelOf(victim) == 0) {
+        if (deadline.isEmpty() || !view.policy().sparesPowered() || !canSwitchOff(view.policy(), victim)) {
             return Optional.empty();
         }
         answers.putIfAbsent(victim, Power.UNKNOWN);
         return Optional.of(StrangerWait.ofMajority(deadline.get(), now));
+    }
+
+    private static boolean canSwitchOff(FencePolicy policy, NodeName victim) {
+        return IntStream.rangeClosed(1, policy.lastLevelOf(victim))
+                .anyMatch(level -> !policy.leavesRunning(victim, level));
     }
 
     void told(NodeName victim, Power power) {

@@ -380,8 +380,11 @@ final class Victims {
         }
     }
 
-    private void strangerTold(DomainView view, VictimProgress progress, StrangerWait wait, Power power, Moment now,
+    private void strangerTold(DomainView view, VictimProgress progress, StrangerWait wait, Power said, Moment now,
             List<FenceEffect> todo) {
+        // The status of a storage method says nothing about power.
+        var power = wait.isOfMajority() && view.policy().leavesRunning(progress.victim.name(), 1) ? Power.UNKNOWN
+                : said;
         // A majority starts also for the first time, when no device can have been confirmed.
         boolean off = power == Power.OFF
                 && (wait.isOfMajority() || confirmed.has(view.policy(), progress.victim.name()));
