@@ -63,6 +63,24 @@ class StoragePairTest {
         }
     }
 
+    /** {@code quorate setup} starts its nodes by the same steps. */
+    @Test
+    void quorateStartRegistersTheKey(@TempDir Path folder) throws IOException {
+        BladeWatchdog.require();
+        try (var trio = Trio.boot(folder, StoragePairTest::prepare)) {
+            trio.blade(3).powerOff();
+            trio.await("db runs", () -> trio.where("work:db").equals(List.of(2)));
+            var second = trio.blade(2);
+            second.run(Duration.ofMinutes(2), "sh", "-c", "quorate stop amcluster2 --force && rm $(cat /run/own-key)")
+                    .text();
+
+            second.run(Duration.ofMinutes(2), "quorate", "start", "amcluster2").text();
+
+            assertThat(trio.at(1, "fence_node", "-S", "amcluster2").success()).as("it has its key").isTrue();
+            assertThat(trio.at(2, "cat", "/var/log/cluster/cmand.log").text()).doesNotContain("no longer have its key");
+        }
+    }
+
     private static void split(Trio trio) {
         trio.blade(3).powerOff();
         trio.await("each node runs its service",

@@ -16,13 +16,21 @@ public record NodeDaemons(NodeSteps steps) {
                 exit 1
             }
             """;
-    /** Without fenced, which would fence a node that is slow to start or fails to. */
+    /**
+     * Without fenced, which would fence a node that is slow to start or fails to. It unfences as the unit does, since
+     * the init script does so only for a cmand that it has started itself.
+     */
     private static final String JOIN = START_UNIT + """
             if [ -d /run/systemd/system ]; then
                 start_or_explain ccsd.service
                 start_or_explain cmand.service --job-mode=ignore-dependencies
             else
-                /etc/init.d/ccsd start && { cman_tool status >/dev/null 2>&1 || cman_tool join; }
+                /etc/init.d/ccsd start || exit
+                ! cman_tool status >/dev/null 2>&1 || exit 0
+                cman_tool join || exit
+                grep -q '<unfence' /etc/cluster/cluster.conf || exit 0
+                (set +e; . /usr/lib/quorate/quorate-functions; cman_tool wait; unfence) ||
+                    { cman_tool leave -w -t 60; exit 1; }
             fi
             """;
     private static final String START = START_UNIT + """
