@@ -42,7 +42,7 @@ record Confirmation(ActiveConfig active, String node, Duration patience, boolean
         var risks = Stream.concat(
                 Stream.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs"),
                 FileSystemRisk.of(active.paths(), Optional.of(active.config()), node).stream()).toList();
-        return new PlannedChange(new Effect(List.of(node + " counts as fenced." + pause), released, risks),
+        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause), released, risks),
                 true, status.servicesKnown(), this::give);
     }
 
