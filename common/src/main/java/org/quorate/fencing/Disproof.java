@@ -38,8 +38,18 @@ public final class Disproof {
     /** Why the success of these devices does not count. */
     static String of(String victim, List<FenceDevice> plugs) {
         return "the cmand of " + victim + " still answers after the agent's success, so this is probably the wrong"
-                + " plug: " + plugs.stream().map(Disproof::inWords).collect(Collectors.joining(" and "))
-                + "; correct it, or " + remedy(victim);
+                + " plug: " + inWords(plugs) + "; correct it, or " + remedy(victim);
+    }
+
+    /**
+     * Why a method that was disproved does not run again. The victim may have been switched off since.
+     *
+     * @param unfence the node's devices of {@code <unfence>}
+     */
+    public static String earlier(String victim, List<FenceDevice> method, List<FenceDevice> unfence) {
+        return "the cmand of " + victim + " still answered after an earlier success, so this is probably the wrong"
+                + " plug: " + inWords(powerDevices(method, unfence)) + "; correct it, or make sure that " + victim
+                + " is off and run 'quorate fence confirm " + victim + " --force'";
     }
 
     /** The refusal of a confirmation. */
@@ -50,6 +60,10 @@ public final class Disproof {
     private static String remedy(String victim) {
         return "switch " + victim + " off and run 'quorate fence confirm " + victim + " --force'. If it can do no harm"
                 + " although it runs, add --even-if-running";
+    }
+
+    private static String inWords(List<FenceDevice> plugs) {
+        return plugs.stream().map(Disproof::inWords).collect(Collectors.joining(" and "));
     }
 
     private static String inWords(FenceDevice plug) {

@@ -44,6 +44,13 @@ class DisproofTest {
     }
 
     @Test
+    void theReminderStaysTrueOnceTheVictimIsOff() {
+        assertThat(Disproof.earlier("n2", List.of(device("fence_scsi"), device("fence_apc")), List.of()))
+                .contains("still answered", "wrong plug: device apc plug=7;", "quorate fence confirm n2 --force")
+                .doesNotContain("still answers", "--even-if-running", "hunter2");
+    }
+
+    @Test
     void aHypervisorStartsNoSecondCopyOfARunningMachine() throws Exception {
         assertThat(fence("fence_virsh", "none").success()).isFalse();
         assertThat(folder.resolve("fence_virsh.told")).hasContent("action=off");

@@ -26,6 +26,7 @@ final class EventText {
             case FenceEvent.TimePassed() -> "timer expired";
             case FenceEvent.MethodEnded(var attempt, var success, var result) ->
                 "attempt " + attempt + " " + outcome(success) + ": " + result;
+            case FenceEvent.MethodDisproved(var victim, _) -> victim + " has outlived the success of a fence method";
             case FenceEvent.Settled settled -> "failures of " + settled.name() + " up to epoch " + settled.through()
                     + " settled by node " + settled.by().number() + " (" + settled.how() + ")";
             case FenceEvent.Acknowledged ack -> request(ack.ask(), ack.by() + " confirms " + ack.node() + " is off");

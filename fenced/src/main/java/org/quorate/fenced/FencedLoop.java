@@ -205,7 +205,7 @@ final class FencedLoop implements Closeable {
         switch (effect) {
             case RunMethod run -> {
                 checks.giveWay();
-                agents.start(run, checks.latest(run.victim()), loop::tell);
+                agents.start(run, checks.latest(run.victim()), domain.disprovedMethods(run.victim()), loop::tell);
             }
             case AskPower ask -> {
                 checks.giveWay();

@@ -10,7 +10,8 @@ final class GroupWire {
             .with(2, FenceMessage.Services.class)
             .with(3, FenceMessage.Confirmed.class)
             .with(4, FenceMessage.Claim.class)
-            .with(5, FenceMessage.Release.class);
+            .with(5, FenceMessage.Release.class)
+            .with(6, FenceMessage.Disproved.class);
 
     private GroupWire() {}
 }

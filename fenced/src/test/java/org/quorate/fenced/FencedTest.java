@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,8 +29,11 @@ import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
+import org.quorate.fenced.core.state.DomainView;
+import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -168,6 +172,35 @@ class FencedTest {
     private void awaitDecision(String text) {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> client.decisions().stream().anyMatch(line -> line.contains(text)));
+    }
+
+    @ParameterizedTest(name = "{3}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # disproved blade | runs         | does not run | because
+          2               | fence_backup | fence_first  | what another member has disproved gives way to the backup
+          9               | fence_first  | fence_backup | a method runs again when its settings have changed
+        """)
+    void heedsWhatAnotherMemberHasDisproved(int blade, String runs, String spared, String because) throws Exception {
+        twoMethods("on", "on");
+        var then = ClusterConfig.read(Files.readString(paths.clusterConf())
+                .replace("blade=\"2\"", "blade=\"" + blade + "\"").getBytes(StandardCharsets.UTF_8))
+                .config().orElseThrow();
+        var word = new FenceMessage.Disproved(new NodeName("node2"),
+                then.node("node2").orElseThrow().methods().getFirst().fingerprint());
+        // The claim of fenced cannot come back in between.
+        synchronized (cmand) {
+            cmand.fail();
+            cmand.tell(new CmanEvent.Delivered(DomainView.GROUP, 3, new NodeId(3), GroupWire.ALL.pack(word)));
+        }
+
+        assertThat(asked()).isEqualTo(new CmanRequest.ReportFenced(new NodeId(2), 3, "agent"));
+        assertThat(switches(runs)).as(because).isTrue();
+        assertThat(switches(spared)).as(because).isFalse();
+    }
+
+    private boolean switches(String agent) throws IOException {
+        var told = trace(agent + ".told");
+        return Files.exists(told) && Files.readAllLines(told).stream().anyMatch(List.of("off", "reboot")::contains);
     }
 
     @Test

@@ -63,8 +63,6 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, MethodRun> againstVictim = new ConcurrentHashMap<>();
     private final PendingOrders pending = new PendingOrders();
     private final RunningVictims victims;
-    /** For each victim, the methods that it has outlived, by their fingerprints, each with the line that says so. */
-    private final Map<NodeName, Map<String, String>> disproved = new ConcurrentHashMap<>();
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs,
@@ -80,19 +78,21 @@ public final class MethodRuns implements Closeable {
     /**
      * Starts a method; {@code then} is told its end and its time by another thread.
      *
-     * @param tested the answers of the victim's latest routine test
+     * @param tested    the answers of the victim's latest routine test
+     * @param disproved the fingerprints of the methods that the victim has outlived, which fail without running
      */
-    public void start(RunMethod what, List<StatusCheck.Answer> tested, Consumer<FenceEvent> then) {
+    public void start(RunMethod what, List<StatusCheck.Answer> tested, List<String> disproved,
+            Consumer<FenceEvent> then) {
         var methods = nodes.methods(what.victim().name());
         var method = methods.stream().skip(what.level() - 1L).findFirst();
         if (method.isEmpty()) {
             then.accept(new MethodEnded(what.attempt(), false, "cluster.conf does not have it any more"));
             return;
         }
-        var outlived = disproved.computeIfAbsent(what.victim(), _ -> new ConcurrentHashMap<>());
         // Each further round would hit the wrong machine again, and be believed once the victim's cmand has exited.
-        if (outlived.get(method.get().fingerprint()) instanceof String why) {
-            then.accept(new MethodEnded(what.attempt(), false, "not run again: " + why));
+        if (disproved.contains(method.get().fingerprint())) {
+            then.accept(new MethodEnded(what.attempt(), false, "not run again: " + Disproof.earlier(
+                    what.victim().name(), method.get().devices(), nodes.unfence(what.victim().name()))));
             return;
         }
         var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result))
@@ -125,7 +125,7 @@ public final class MethodRuns implements Closeable {
                 if (outcome.success()) {
                     pending.forget(what.victim());
                 } else if (run.isDisproved()) {
-                    outlived.put(method.get().fingerprint(), outcome.why());
+                    then.accept(new FenceEvent.MethodDisproved(what.victim(), method.get().fingerprint()));
                 }
                 outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
@@ -222,7 +222,6 @@ public final class MethodRuns implements Closeable {
         }
         var names = epoch.victims().stream().map(Victim::name).toList();
         switchedOff.keySet().retainAll(names);
-        disproved.keySet().retainAll(names);
         epoch.names().forEach(held::remove);
         handover.forget(epoch.names());
     }

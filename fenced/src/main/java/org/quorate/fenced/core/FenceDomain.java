@@ -32,6 +32,7 @@ import org.quorate.fenced.core.state.FenceEvent.Heard;
 import org.quorate.fenced.core.state.FenceEvent.JoinAsked;
 import org.quorate.fenced.core.state.FenceEvent.LeaveAsked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
+import org.quorate.fenced.core.state.FenceEvent.MethodDisproved;
 import org.quorate.fenced.core.state.FenceEvent.MethodEnded;
 import org.quorate.fenced.core.state.FenceEvent.MethodTimed;
 import org.quorate.fenced.core.state.FenceEvent.OperationAsked;
@@ -46,6 +47,7 @@ import org.quorate.fenced.core.state.FenceEvent.TimePassed;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FenceMessage.Claim;
 import org.quorate.fenced.core.state.FenceMessage.Confirmed;
+import org.quorate.fenced.core.state.FenceMessage.Disproved;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
 import org.quorate.fenced.core.state.FenceMessage.Operation;
 import org.quorate.fenced.core.state.FenceMessage.Present;
@@ -60,6 +62,7 @@ import org.quorate.wire.internal.HeadStart;
 public final class FenceDomain {
     private final Claims claims = new Claims();
     private final FenceHistory history = new FenceHistory();
+    private final DisprovedMethods disproved = new DisprovedMethods();
     private final HeardNodes heardNodes;
     private final ConfirmedDevices confirmed = new ConfirmedDevices();
     private final SilentMembers silentMembers = new SilentMembers(this::nextAttempt, confirmed);
@@ -110,6 +113,7 @@ public final class FenceDomain {
             case TimePassed() -> endSilence(now, todo);
             case MethodEnded(var attempt, var success, var result) ->
                     victims.methodEnded(view, attempt, success, result, now, todo);
+            case MethodDisproved(var victim, var method) -> disprove(new Disproved(victim, method), todo);
             case Settled settled -> settle(settled, todo);
             case FellSilent(var name) ->
                     view.node(name).ifPresent(node -> silentMembers.fell(view, node, now, todo));
@@ -157,6 +161,7 @@ public final class FenceDomain {
         heldNodes.install(epoch, todo);
         coldStart.install(epoch, now);
         race.install(epoch);
+        disproved.install(epoch);
         history.install(previous, view.self(), view.epoch());
         silentMembers.install(epoch);
         claims.clear();
@@ -185,7 +190,19 @@ public final class FenceDomain {
         operations.addAll(manual.operations());
         toldNeed = race.needed(view.policy());
         todo.add(new Say(new Present(race.count(), race.revision(), operations, history.toTell(), toldNeed.toMillis(),
-                true)));
+                true, disproved.toTell())));
+    }
+
+    /** The others hear of it before the claim is released, and so before any of them can take a turn. */
+    private void disprove(Disproved method, List<FenceEffect> todo) {
+        if (disproved.learn(method, view.epoch()) && view.inDomain()) {
+            todo.add(new Say(method));
+        }
+    }
+
+    /** The fingerprints of the methods that must not run against this victim, whichever member has disproved them. */
+    public List<String> disprovedMethods(NodeName victim) {
+        return disproved.of(victim);
     }
 
     /** The head start in the race that the loss of the other member would start; empty if there would be none. */
@@ -231,6 +248,7 @@ public final class FenceDomain {
             }
             case Claim(var node, var turn) -> hearClaim(from, node, turn, now, todo);
             case Release release -> hearRelease(from, release, now, todo);
+            case Disproved method -> disproved.learn(method, view.epoch());
         }
     }
 
@@ -259,6 +277,7 @@ public final class FenceDomain {
             }
         }
         present.history().forEach(history::learn);
+        present.disproved().forEach(method -> disproved.learn(method, view.epoch()));
         race.heardSpeed(from, present);
         hearServices(from, present.services(), present.revision(), todo);
         if (from.equals(view.self())) {

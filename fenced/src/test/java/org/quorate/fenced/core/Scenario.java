@@ -121,7 +121,8 @@ final class Scenario {
                 case Say(var word) -> {
                     ownWords.add(word);
                     boolean answer = event instanceof FenceEvent.Heard;
-                    if (!(word instanceof Present && !answer || word instanceof Confirmed)) {
+                    boolean routine = word instanceof Present present && present.disproved().isEmpty();
+                    if (!(routine && !answer || word instanceof Confirmed)) {
                         came.add(effect.line());
                     }
                 }
@@ -180,7 +181,7 @@ final class Scenario {
             case "epoch" -> List.of(new FenceEvent.EpochInstalled(epoch(second, w[2], words(text))));
             case "policy" -> List.of(new FenceEvent.PolicyRead(policy(words(text))));
             case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
-                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0, true))).toList();
+                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0, true, List.of()))).toList();
             case "own" -> {
                 if (w[2].equals("vanish")) {
                     ownWords.clear();
@@ -191,6 +192,7 @@ final class Scenario {
             case "time" -> List.of(new FenceEvent.TimePassed());
             case "attempt" -> List.of(new FenceEvent.MethodEnded(second, w[2].equals("succeeded"),
                     text.substring(text.indexOf(':') + 1).strip()));
+            case "disproved" -> List.of(new FenceEvent.MethodDisproved(name(w[1]), PLUG));
             case "settled" -> List.of(new FenceEvent.Settled(id(w[1]), name(w[1]), Long.parseLong(w[3]), w[4],
                     id(w[6]), 1000));
             case "power" -> {
@@ -237,7 +239,8 @@ final class Scenario {
                     words.containsKey("fenced")
                             ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
                             : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
-                    !words.containsKey("old"));
+                    !words.containsKey("old"), ids(words, "disproved").stream()
+                            .map(id -> new FenceMessage.Disproved(name(id.toString()), PLUG)).toList());
             case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
             case "confirmed" -> new Confirmed(id(w[3]), Long.parseLong(w[4]));
             case "claim" -> new FenceMessage.Claim(id(w[3]), 77);

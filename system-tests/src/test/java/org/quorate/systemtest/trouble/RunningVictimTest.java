@@ -118,6 +118,22 @@ class RunningVictimTest {
     }
 
     @Test
+    void aMemberThatJoinsLaterDoesNotRunADisprovedMethodInItsTurn() throws Exception {
+        Files.createFile(folder.resolve("strip.ends"));
+        victim.signal("cmand", "STOP");
+        awaitLog("probably the wrong plug");
+
+        var second = network.b();
+        second.run("fenced").well();
+        assertThat(second.run("fence_tool", "join", "-w", "-t", "30").status()).isZero();
+        await().atMost(LIMIT).until(() -> second.run("fence_tool", "dump").out().contains("method 1 failed"));
+        assertThat(folder.resolve("strip.runs")).hasContent("reboot");
+
+        victim.run("ip", "link", "set", "eth0", "down").well();
+        await().atMost(LIMIT).until(() -> second.run("fence_ack_manual", "-O", VICTIM).status() == 0);
+    }
+
+    @Test
     void theSuccessCountsOnceTheMachineFallsSilent() throws Exception {
         victim.signal("cmand", "STOP");
         await().atMost(LIMIT).until(() -> Files.exists(folder.resolve("strip.runs")));

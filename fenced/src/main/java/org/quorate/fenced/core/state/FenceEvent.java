@@ -35,6 +35,14 @@ public sealed interface FenceEvent {
     record MethodEnded(long attempt, boolean success, String result) implements FenceEvent {}
 
     /**
+     * A victim has outlived the success of a method. It comes before {@link MethodEnded}, and counts even if the
+     * attempt was stopped meanwhile.
+     *
+     * @param method the fingerprint of that method, as in {@link FencePolicy.Node}
+     */
+    record MethodDisproved(NodeName victim, String method) implements FenceEvent {}
+
+    /**
      * The whole cluster has been told that a node's failures are settled.
      *
      * @param atMillis wall-clock time, for display only

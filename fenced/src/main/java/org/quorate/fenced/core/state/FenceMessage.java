@@ -2,6 +2,7 @@ package org.quorate.fenced.core.state;
 
 import java.util.List;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.NodeName;
 
 /** A message between members of the fence domain, delivered in the same order to all, sender included. */
 public sealed interface FenceMessage {
@@ -18,18 +19,23 @@ public sealed interface FenceMessage {
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
      * @param switching  whether that includes the time of switching; releases before 0.6.0 tell only that of asking
+     * @param disproved  the methods that nobody may run again, as far as the sender knows; releases before 0.7.0
+     *                   neither send nor heed it
      */
     record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,
-            boolean switching) implements FenceMessage {
+            boolean switching, List<Disproved> disproved) implements FenceMessage {
         public Present {
             operations = operations == null ? List.of() : List.copyOf(operations);
             history = history == null ? List.of() : List.copyOf(history);
+            disproved = disproved == null ? List.of() : List.copyOf(disproved);
         }
 
         @Override
         public String line() {
             var nodes = operations.stream().map(Operation::node).toList();
-            return "present with services " + services + (nodes.isEmpty() ? "" : " operating on " + nodes);
+            return "present with services " + services + (nodes.isEmpty() ? "" : " operating on " + nodes)
+                    + (disproved.isEmpty() ? ""
+                            : ", disproved methods of " + disproved.stream().map(Disproved::victim).toList());
         }
     }
 
@@ -75,6 +81,18 @@ public sealed interface FenceMessage {
         @Override
         public String line() {
             return "release " + node + (success ? " cut off" : "");
+        }
+    }
+
+    /**
+     * The victim's old cmand still answered after the success of this method, so nobody may run it again.
+     *
+     * @param method its fingerprint, as in {@link FencePolicy.Node}
+     */
+    record Disproved(NodeName victim, String method) implements FenceMessage {
+        @Override
+        public String line() {
+            return "disproved a method of " + victim;
         }
     }
 
