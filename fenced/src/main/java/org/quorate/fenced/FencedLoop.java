@@ -49,6 +49,7 @@ import org.quorate.proof.ProofFiles;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
+import org.quorate.wire.internal.FencingBegun;
 import org.quorate.wire.internal.HeadStart;
 import org.quorate.wire.internal.UnheardNode;
 import org.quorate.wire.pulse.Pulse;
@@ -205,6 +206,7 @@ final class FencedLoop implements Closeable {
         switch (effect) {
             case RunMethod run -> {
                 checks.giveWay();
+                FencingBegun.in(present).ifPresent(cman::tell);
                 agents.start(run, checks.latest(run.victim()), domain.disprovedMethods(run.victim()), loop::tell);
             }
             case AskPower ask -> {

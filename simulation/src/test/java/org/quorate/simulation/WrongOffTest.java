@@ -71,6 +71,28 @@ class WrongOffTest {
     }
 
     @Test
+    void theSavedOwnerOfAPairLosesTheMeetingThatItsFencingCauses() {
+        // Both services prefer node2, so it has the first turn and is the stronger of the two.
+        var conf = Simulation.text("two-nodes.conf").replace(" nofailback=\"1\"", "").replace("\"600\"", "\"10000\"")
+                .replace("<service name=\"web\"", "<service name=\"web\" domain=\"second\"");
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 5; seed++) {
+            var lines = new ArrayList<String>();
+            Scenario.checked(seed, "", conf).with(site -> site.strike(SETTLED, () -> {
+                site.fences().answerAtOnce();
+                site.fences().cutLate(Duration.ofSeconds(6));
+                // Unlike a real node, a simulated one may miss its peer as soon as it is resumed.
+                site.fences().unreachable(TWO, ONE);
+                site.fences().save(TWO);
+            })).tracedTo(lines::add).run(Duration.ofMinutes(2));
+            lines.removeIf(line -> !line.matches(".*(is resumed|killed by|is cut by|fenced fenc|cmand epoch).*"));
+
+            assertThat(String.join("\n", lines)).as("seed %d", seed).containsSubsequence("node2 is resumed",
+                    "node2 cmand killed by node 1", "of node2 is cut by", "fence node2 success")
+                    .doesNotContain("killed by node 2", "of node1 is cut by");
+        }
+    }
+
+    @Test
     void aSuspendedNodeIsFencedAndNotResumed() {
         // Some simulated devices never switch on again, so one seed would prove nothing.
         for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 5; seed++) {

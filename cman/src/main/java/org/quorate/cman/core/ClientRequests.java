@@ -26,6 +26,7 @@ import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
+import org.quorate.wire.internal.FencingBegun;
 import org.quorate.wire.internal.Keepers;
 import org.quorate.wire.internal.UnheardNode;
 
@@ -115,9 +116,13 @@ final class ClientRequests {
         return me.markState();
     }
 
-    List<MembershipEffect> send(ClientAsked asked, CmanRequest.Send send) {
+    List<MembershipEffect> send(ClientAsked asked, CmanRequest.Send send, Moment now) {
         if (send.group().equals(Keepers.GROUP) && me.groups().isOwner(asked.client(), Keepers.OWNER)) {
             Keepers.read(send.payload()).filter(_ -> send.epoch() == me.epoch().number()).ifPresent(this::askFor);
+            return List.of(done(asked));
+        }
+        if (send.group().equals(FencingBegun.GROUP)) {
+            me.voting().fencingBegun(send.epoch(), now);
             return List.of(done(asked));
         }
         if (send.group().equals(UnheardNode.GROUP)) {

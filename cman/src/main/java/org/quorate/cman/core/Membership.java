@@ -442,7 +442,7 @@ public final class Membership {
             }
             case CmanRequest.Send send when send.group().equals(Pulse.GROUP) ->
                 Pulse.in(send).map(pulse -> daemons.heard(asked.client(), pulse, now)).orElse(List.of());
-            case CmanRequest.Send send -> requests.send(asked, send);
+            case CmanRequest.Send send -> requests.send(asked, send, now);
             case CmanRequest.SendConfirmed send -> confirmation.hold(asked, send, now);
             case CmanRequest.ReportFenced report -> requests.reportFenced(asked, report, now);
             case CmanRequest.AnswerShutdown(var attempt, var yes) -> departing.answered(asked, attempt, yes, now);

@@ -262,7 +262,7 @@ public final class FenceDevices {
         agent.at(world.time().now().plus(login), () -> {
             restore(target.id());
             target.powerOn();
-            agent.at(world.time().now().plus(login.multipliedBy(2)), () -> {
+            agent.at(world.time().now().plus(login.multipliedBy(2)).plus(late), () -> {
                 boolean ran = cutPower(target, by.machine(), by.machine().boots());
                 end(agent, by, login, () -> result.accept(ran ? new Result(true, false, "agent succeeded")
                         : failure("it was off again by itself")));

@@ -26,6 +26,7 @@ import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
+import org.quorate.wire.internal.FencingBegun;
 import org.quorate.wire.internal.MethodTime;
 import org.quorate.wire.internal.UnheardNode;
 import org.quorate.wire.pulse.Pulse;
@@ -186,6 +187,7 @@ final class Fenced {
         if (!epoch.mayFence()) {
             throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
         }
+        FencingBegun.in(epoch).ifPresent(cman::tell);
         var target = node.site().machineOf(run.victim());
         // After a pause, the next queued event may stop the agent before it has run at all.
         process.at(node.now().plus(AGENT_START), () -> {

@@ -26,7 +26,8 @@ final class ReturningNodes {
                 .filter(record -> nodes.stream().anyMatch(node -> node.isMemberOf(record)))
                 .max(Comparator.comparingLong(VotingRecord::number));
         var current = nodes.stream().filter(node -> newest.map(node::isMemberOf).orElse(true)).toList();
-        var kept = strongest(unfenced(current, nodes).stream().filter(NodeReport::stateful).toList());
+        var stateful = unfenced(current, nodes).stream().filter(NodeReport::stateful).toList();
+        var kept = strongest(unthreatened(stateful, nodes));
         var bySurvival = nodes.stream().collect(Collectors.partitioningBy(node ->
                 !node.stateful() || kept.stream().anyMatch(one -> one.id().equals(node.id()))));
         var survivors = bySurvival.get(true);
@@ -41,6 +42,18 @@ final class ReturningNodes {
         var rest = current.stream()
                 .filter(node -> fenced.stream().noneMatch(one -> one.is(node.name(), node.incarnation()))).toList();
         return rest.isEmpty() ? current : rest;
+    }
+
+    /**
+     * A node whose rival has begun to fence it may lose its power at any moment, and may run only because that fencing
+     * has resumed it. If both have begun, the earlier one goes on. All nodes must know this rule, or both could exit.
+     */
+    private static List<NodeReport> unthreatened(List<NodeReport> stateful, List<NodeReport> nodes) {
+        if (!nodes.stream().allMatch(node -> node.voting().heedsFencing())) {
+            return stateful;
+        }
+        return stateful.stream().filter(node -> stateful.stream().noneMatch(rival ->
+                rival.voting().raceMillis() > node.voting().raceMillis() && tookOverWithout(rival, node))).toList();
     }
 
     /** During a takeover the members manage services as if the absent nodes were gone, so they cannot merge. */

@@ -34,6 +34,7 @@ public record SharedState(List<Start> lastMembers, List<FailureRecord> standings
                 own.lastNodeStanding(), own.reliesOnWatchdog(), own.waitForAll());
         return new VotingReport(history, voting.diskStores(), voting.disk(), settings, voting.fencings(),
                 voting.orders(), takeover, tookOverWith, voting.recordedIn(), voting.unrecordedIn(), voting.services(),
-                voting.watchdog(), voting.keepers(), voting.dormant(), voting.hasCutRival());
+                voting.watchdog(), voting.keepers(), voting.dormant(), voting.hasCutRival(), voting.raceMillis(),
+                voting.heedsFencing());
     }
 }

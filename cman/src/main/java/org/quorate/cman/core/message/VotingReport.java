@@ -25,11 +25,13 @@ import org.quorate.wire.internal.Keepers;
  * @param keepers      that its rgmanager has asked for in its last epoch; {@link Keepers#NONE} if it has not
  * @param dormant      whether it has no lock, in an epoch without quorum
  * @param hasCutRival  whether that takeover is the race of a pair, in which it has cut off the other's storage
+ * @param raceMillis   for how long it has been fencing the other in such a race, at least 1; 0 if it has not begun
+ * @param heedsFencing whether it decides by {@code raceMillis}, which release 0.6.0 does not
  */
 public record VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
         List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
         long recordedIn, long unrecordedIn, int services, SelfFencing watchdog, Keepers keepers, boolean dormant,
-        boolean hasCutRival) implements Positional {
+        boolean hasCutRival, long raceMillis, boolean heedsFencing) implements Positional {
 
     /** The stand-in for a node that is too old to send one. */
     public static final VotingReport NONE = new VotingReport(VotingHistory.BLANK, false, VotingHistory.BLANK,
@@ -44,11 +46,11 @@ public record VotingReport(VotingHistory history, boolean diskStores, VotingHist
         keepers = keepers == null ? Keepers.NONE : keepers;
     }
 
-    /** The report of a node that asks for no keepers, is not dormant, and has cut nobody off. */
+    /** The report of a node that asks for no keepers, is not dormant, and knows nothing of fencing in a race. */
     public VotingReport(VotingHistory history, boolean diskStores, VotingHistory disk, VoteSettings settings,
             List<Fencing> fencings, List<VoteChange> orders, TakeoverState takeover, List<NodeName> tookOverWith,
             long recordedIn, long unrecordedIn, int services, SelfFencing watchdog) {
         this(history, diskStores, disk, settings, fencings, orders, takeover, tookOverWith, recordedIn, unrecordedIn,
-                services, watchdog, Keepers.NONE, false, false);
+                services, watchdog, Keepers.NONE, false, false, 0, false);
     }
 }

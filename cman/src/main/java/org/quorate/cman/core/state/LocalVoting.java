@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.api.cman.CmanRequest;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.decision.Absentee;
 import org.quorate.cman.core.decision.Agreement;
@@ -55,6 +56,10 @@ public final class LocalVoting {
     private Keepers inherited = Keepers.NONE;
     /** Whether this node has cut off the storage of its peer, in the race of the present epoch. */
     private boolean hasCutRival;
+    /** The first method that fenced has begun in the latest race in which it began one. */
+    private Optional<Begun> begun = Optional.empty();
+
+    private record Begun(long epoch, Moment when) {}
 
     private record Reported(Fencing fencing, Moment when) {}
 
@@ -98,6 +103,11 @@ public final class LocalVoting {
     /** Tells in later reports whether the peer has lost its storage, so that a merge lets this node go on. */
     public void hasCutRival(boolean cut) {
         hasCutRival = cut;
+    }
+
+    /** Takes note that fenced has begun a method in this epoch, so that a merge lets this node go on. */
+    public void fencingBegun(long epoch, Moment now) {
+        begun = begun.filter(this::isOfThisRace).or(() -> Optional.of(new Begun(epoch, now)));
     }
 
     /** Takes an administrator's order into the next report. It is void after the next epoch. */
@@ -166,7 +176,17 @@ public final class LocalVoting {
         return new VotingReport(history, disk.isPresent(), disk.orElse(VotingHistory.BLANK), settings,
                 fencings.stream().map(known -> known.fencing().aged(known.when().until(now))).toList(), orders,
                 takeover, tookOverWith, recordedIn, 0, services, watchdog, wantedKeepers(settings), dormant,
-                hasCutRival);
+                hasCutRival, raceMillis(now), true);
+    }
+
+    private long raceMillis(Moment now) {
+        return begun.filter(this::isOfThisRace).map(one -> Math.max(1, one.when().until(now).toMillis())).orElse(0L);
+    }
+
+    /** A method says nothing about a later failure than the one for which it began. */
+    private boolean isOfThisRace(Begun method) {
+        return takeover.kind() == Takeover.Kind.RACE
+                && victims.stream().anyMatch(victim -> victim.failedAt() <= method.epoch());
     }
 
     /** A cluster that has never had keepers has no replicated data, and so nothing to wait for. */

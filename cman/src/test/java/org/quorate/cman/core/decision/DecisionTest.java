@@ -98,6 +98,11 @@ class DecisionTest {
           a+^ b+ c+ | 1:1110:abc               | a    | the smaller side of a takeover
           a+^ b+$   | 1:1110:abc               | a    | the side without services
           a+^$ b+   | 1:1110:abc               | b    | whichever side that is
+          a+^# b+$  | 1:1110:abc               | b    | but not a side that has begun to fence the other
+          a+^$ b+^# | 1:1110:abc               | a    | even if both have taken over
+          a+^# b+#$ | 1:1110:abc               | a    | if both have begun at once, the services decide
+          a+# b+^## | 1:1110:abc               | a    | otherwise the earlier one goes on
+          a+^# b+$= | 1:1110:abc               | a    | as they do beside a node of 0.6.0
         """)
     void nodeWithStateGoesOnOnlyAsAMemberOfTheNewestRecord(String members, String records, String exit,
             String because) {

@@ -39,7 +39,8 @@ final class Exchange {
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
      *                orders to expect one vote, ^ took over alone, &lt;&lt; runs release 0.1.0, &lt; 0.2.0, ~ 0.3.0,
-     *                &amp; 0.4.0, ? 0.5.0, % has met a node that had been quorate
+     *                &amp; 0.4.0, ? 0.5.0, % has met a node that had been quorate, # has begun to fence its
+     *                rival, and ## earlier, = does not heed that
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
     Exchange(String file, String members, String records) {
@@ -101,7 +102,7 @@ final class Exchange {
                 overrides ? List.of(VoteChange.expected(1, Notation.id(node), 1)) : orders, takeover,
                 member.contains("^") ? List.of(Notation.name(node)) : List.of(), running ? last : 0,
                 0, member.contains("$") ? 1 : 0, SelfFencing.NONE, keepers,
-                false, false);
+                false, false, member.chars().filter(mark -> mark == '#').count(), !member.contains("="));
         return new NodeReport(new Peer(member), Notation.id(node), Notation.name(node), member.contains("*") ? 2 : 1,
                 "test", 1, settings.expected(), file.contains("two_node"), -1, running || member.contains("%"),
                 member.contains("+"), running && !overrides, last, last, takeover.members(), 1, new TreeMap<>(),
