@@ -66,6 +66,11 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
         absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
                 + "which this update outdates; let it rejoin first, or force the update if it will never start with "
                 + "that file again"));
+        if (addsNodeBehindMajority()) {
+            dangers.add(String.join(", ", absent(now)) + " are absent and could take over by their old cluster.conf,"
+                    + " without fencing the new node; let one of them rejoin first, or force the update if they will"
+                    + " never start with that file again");
+        }
         dangers.addAll(ClusterDeviceChange.dangers(now, next));
         dangers.addAll(KernelRules.dangers(now, next, !epoch.groupMembers(KernelLocking.GROUP).isEmpty()));
         var absent = absent(next);
@@ -99,6 +104,14 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
             return List.of();
         }
         return absent(now);
+    }
+
+    /** Whether the nodes that would not hear of a new node have most votes of their file. */
+    private boolean addsNodeBehindMajority() {
+        var absent = absent(now);
+        int lead = now.nodes().stream().mapToInt(node -> absent.contains(node.name()) ? node.votes() : -node.votes())
+                .sum();
+        return !now.cman().twoNode() && lead > diskVotes(now) && !now.nodeNames().containsAll(next.nodeNames());
     }
 
     private Optional<String> identity(NodeId id, String name, String state, String remedy) {

@@ -52,6 +52,20 @@ class ClusterChangeTest {
                 .allMatch(line -> line.startsWith("the members need the quorum disk's votes") && line.endsWith(remedy));
     }
 
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # now        | members | next | refused | because
+          111        | 1       | 1111 | true    | the absent nodes would not fence the new one
+          111        | 2       | 1111 | false   | each majority has a node with the new file
+          111 disk=2 | 1       | 1111 | false   | the absent nodes would need the disk and its record
+          111        | 1       | 211  | false   | no node is new
+        """)
+    void noNodeIsAddedBehindAnAbsentMajority(String now, int members, String next, boolean refused, String because) {
+        assertThat(change(first(members, members, 1), votes(now), votes(next)).dangers()).as(because)
+                .filteredOn(line -> line.contains("could take over by their old cluster.conf"))
+                .hasSize(refused ? 1 : 0);
+    }
+
     @Test
     void aNewNodeReplacesOneOfTwoOnlyByForce() {
         var two = votes("11 two_node");
