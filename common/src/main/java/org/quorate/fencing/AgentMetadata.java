@@ -61,6 +61,11 @@ public record AgentMetadata(Map<String, String> defaults, List<List<String>> req
         return actions.contains("status") && (defaults.containsKey("action") || defaults.containsKey("option"));
     }
 
+    /** Whether it describes itself as agents for storage and networks do: with no reboot, and off by default. */
+    public boolean onlyCutsAccess() {
+        return canSwitch() && !actions.contains("reboot") && defaultAction().equals("off");
+    }
+
     /** Whether a reboot can be taken apart into off and on. */
     public boolean canSwitch() {
         return actions.contains("off") && actions.contains("on");

@@ -31,8 +31,8 @@ public final class Disproof {
      * @param unfence the node's devices of {@code <unfence>}
      */
     static List<FenceDevice> powerDevices(List<FenceDevice> method, List<FenceDevice> unfence) {
-        return method.stream().map(FenceDevice::plug).distinct()
-                .filter(plug -> !plug.onlyCutsAccess(unfence) && !plug.onlyListens() && !plug.isHeuristic()).toList();
+        return method.stream().filter(use -> !use.onlyCutsAccess(unfence) && !use.onlyListens() && !use.isHeuristic())
+                .map(FenceDevice::plug).distinct().toList();
     }
 
     /** Why the success of these devices does not count. */

@@ -1,22 +1,17 @@
 package org.quorate.fencing;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
-import org.quorate.config.fence.PacemakerRedirect;
-import org.quorate.config.xml.Setting;
 import org.quorate.event.ClusterEvent;
-import org.quorate.fencing.DeviceResult.Result;
 import org.quorate.fencing.StatusCheck.State;
 import org.quorate.margin.Margin;
 import org.slf4j.Logger;
@@ -36,17 +31,11 @@ public final class MethodRun {
     private static final Duration BETWEEN_QUERIES = Duration.ofMillis(500);
     private static final Optional<String> OFF = Optional.of("off");
 
-    private final AgentCatalogue catalogue;
     private final String victim;
     private final List<FenceDevice> devices;
-    private final Consumer<DeviceResult> each;
-    /** Each agent's metadata, read once, so that all decisions of a run rest on one answer. */
-    private final Map<String, AgentMetadata> metadata = new HashMap<>();
-    /** Why an agent's metadata is missing, for those that did not answer. */
-    private final Map<String, String> unanswered = new HashMap<>();
+    private final MethodAgents agents;
     /** The state of each plug that this run would switch on, as found before it switched anything. */
     private final Map<FenceDevice, State> before = new LinkedHashMap<>();
-    private final AgentSequence agents = new AgentSequence();
     /** The keys of {@link #before}, from the moment at which this run begins to switch them. */
     private volatile List<FenceDevice> rebooting = List.of();
     /** Like {@link #rebooting}, but also where the node is held off. */
@@ -54,7 +43,6 @@ public final class MethodRun {
     private boolean revivesOutlets;
     private Set<FenceDevice> revived = Set.of();
     private final SwitchingClock clock = new SwitchingClock();
-    private final List<Margin> times = new ArrayList<>();
     private boolean onlyIfOff;
     private boolean keepsMemory;
     /** The node's plugs at the hypervisors of its other methods. */
@@ -66,7 +54,6 @@ public final class MethodRun {
     /** What the devices have said before this run switched them. */
     private ClusterEvent.Power foundPower = ClusterEvent.Power.UNKNOWN;
     private final long beganNanos = System.nanoTime();
-    private Pace pace = Pace.PATIENT;
 
     /** One call of an agent; an empty action is the configured one. */
     private record Step(int device, Optional<String> action) {}
@@ -79,10 +66,13 @@ public final class MethodRun {
      * @param each    is told of each device when it is done
      */
     public MethodRun(AgentCatalogue catalogue, String victim, List<FenceDevice> devices, Consumer<DeviceResult> each) {
-        this.catalogue = catalogue;
+        this(victim, devices, new MethodAgents(catalogue, victim, devices.size(), each));
+    }
+
+    private MethodRun(String victim, List<FenceDevice> devices, MethodAgents agents) {
         this.victim = victim;
         this.devices = List.copyOf(devices);
-        this.each = each;
+        this.agents = agents;
     }
 
     /**
@@ -168,7 +158,7 @@ public final class MethodRun {
 
     /** From now on the agents have this pace instead of the patient one. */
     public MethodRun at(Pace wanted) {
-        pace = wanted;
+        agents.at(wanted);
         return this;
     }
 
@@ -197,12 +187,12 @@ public final class MethodRun {
 
     /** After the run: the times of the calls with which it has cut the node off, for the margins. */
     public List<Margin> times() {
-        return List.copyOf(times);
+        return agents.times();
     }
 
     /** Runs the first device alone, with this action or the configured one: for a status query or to unfence. */
     public FenceAgentProcess.End call(Optional<String> action) throws InterruptedException {
-        readMetadata();
+        agents.readMetadata(devices);
         return call(new Step(0, action));
     }
 
@@ -226,14 +216,24 @@ public final class MethodRun {
         return cutOff(switchedOff, true);
     }
 
+    /**
+     * Why a success would not mean what cluster.conf suggests; see {@link UndeclaredStorage}.
+     *
+     * @param unfence the node's devices of {@code <unfence>}
+     */
+    public Optional<String> whyLeftRunning(List<FenceDevice> unfence) throws InterruptedException {
+        agents.readMetadata(devices);
+        return UndeclaredStorage.in(devices, unfence, agents::metadataOf);
+    }
+
     /** Why {@link #holdOff} would not keep the node off; empty if it would. */
     public Optional<String> whyNotHeldOff() throws InterruptedException {
-        readMetadata();
+        agents.readMetadata(devices);
         for (var device : devices) {
-            if (actionOf(device).isEmpty()) {
+            if (agents.actionOf(device).isEmpty()) {
                 return Optional.of("the default action of " + device.agent() + " is unknown");
             }
-            if (actionOf(device).equals("reboot") && !switchesOn(device)) {
+            if (agents.actionOf(device).equals("reboot") && !switchesOn(device)) {
                 return Optional.of(device.agent() + " can only reboot");
             }
         }
@@ -242,9 +242,9 @@ public final class MethodRun {
 
     /** Switches all devices on, which are the plugs that {@link #holdOff} has noted. A failure is only logged. */
     public void switchOn() throws InterruptedException {
-        readMetadata();
+        agents.readMetadata(devices);
         for (int index = 0; index < devices.size(); index++) {
-            var agent = metadataOf(devices.get(index));
+            var agent = agents.metadataOf(devices.get(index));
             callOn(new Step(index, Optional.of(agent.isKnown() && !agent.canSwitch() ? "reboot" : "on")))
                     .ifPresent(failure -> LOG.warn("{} {}", victim, failure));
         }
@@ -252,11 +252,9 @@ public final class MethodRun {
 
     private Outcome cutOff(Set<FenceDevice> switchedOff, boolean hold) throws InterruptedException {
         if (devices.isEmpty()) {
-            var result = new DeviceResult(0, "", Optional.empty(), Result.NO_DEVICE, "the method has no device");
-            each.accept(result);
-            return Outcome.failed(result.detail());
+            return Outcome.failed(agents.refuseEmptyMethod());
         }
-        readMetadata();
+        agents.readMetadata(devices);
         var found = lookFirst(switchedOff);
         if (found.containsValue(State.ON)) {
             foundPower = ClusterEvent.Power.ON;
@@ -271,7 +269,7 @@ public final class MethodRun {
         rebooting = hold ? List.of() : ordered;
         var later = new ArrayList<Step>();
         var stillOff = new ArrayList<String>();
-        var cuts = new LinkedHashMap<Step, FenceAgentProcess.End>();
+        var memory = new SavedMemory(agents);
         for (var step : steps(later, hold)) {
             var device = devices.get(step.device());
             var end = call(step);
@@ -279,9 +277,10 @@ public final class MethodRun {
                 noteSwitchedOff(switchedOff);
                 return Outcome.failed(device.agent() + ": " + end.why());
             }
-            cuts.put(step, end);
-            clock.cut(input(step), metadataOf(device), step.action().isEmpty() && actionOf(device).equals("reboot"),
-                    found.getOrDefault(device.plug(), State.UNASKED), end);
+            var state = found.getOrDefault(device.plug(), State.UNASKED);
+            memory.note(step.device(), device, step.action().orElse(agents.actionOf(device)), state, end);
+            clock.cut(input(step), agents.metadataOf(device),
+                    step.action().isEmpty() && agents.actionOf(device).equals("reboot"), state, end);
             if (end.missedPowerOn()) {
                 stillOff.add(notSwitchedOn(device, "the device did not say \"on\" in time"));
             }
@@ -294,12 +293,11 @@ public final class MethodRun {
                 switchedOff.add(device.plug());
             }
         }
-        var suspended = maybeSuspended(cuts);
         if (keepsMemory) {
-            suspended.forEach(step -> before.replace(devices.get(step.device()).plug(), State.OFF));
-            suspended = List.of();
+            memory.plugs().forEach(plug -> before.replace(plug, State.OFF));
         }
-        var failure = suspended.isEmpty() ? Optional.<String>empty() : discardMemory(suspended);
+        boolean discards = !keepsMemory && !memory.plugs().isEmpty();
+        var failure = discards ? discard(memory) : Optional.<String>empty();
         if (failure.isPresent()) {
             return Outcome.failed(failure.get());
         }
@@ -312,7 +310,14 @@ public final class MethodRun {
         }
         boolean leftOff = before.containsValue(State.OFF);
         return new Outcome(true, leftOff, stillOff.stream().findFirst()
-                .orElse(leftOff && !suspended.isEmpty() ? Outcome.DISCARDED : ""));
+                .orElse(leftOff && discards ? Outcome.DISCARDED : ""));
+    }
+
+    /** Returns the reason of a failure. */
+    private Optional<String> discard(SavedMemory memory) throws InterruptedException {
+        var running = memory.runsAt(elsewhere);
+        running = running.isPresent() ? running : disproof();
+        return running.isPresent() ? running : memory.discard();
     }
 
     private Optional<String> disproof() throws InterruptedException {
@@ -320,48 +325,14 @@ public final class MethodRun {
         return disproved ? Optional.of(Disproof.of(victim, witnessed)) : Optional.empty();
     }
 
-    /** The calls of {@code off} that may have left memory. A machine that ran on one hypervisor is saved on none. */
-    private List<Step> maybeSuspended(Map<Step, FenceAgentProcess.End> cuts) {
-        boolean cutRunning = cuts.entrySet().stream().filter(cut -> cut.getValue().cutThePower())
-                .anyMatch(cut -> devices.get(cut.getKey().device()).callsSuspendedOff());
-        return cuts.keySet().stream().filter(step -> {
-            var device = devices.get(step.device());
-            return step.action().orElse(actionOf(device)).equals("off")
-                    && Switching.leavesMemory(device.callsSuspendedOff(), cutRunning);
-        }).toList();
-    }
-
-    /** Returns the reason of a failure. */
-    private Optional<String> discardMemory(List<Step> steps) throws InterruptedException {
-        // A second copy of a machine that runs on another host would write to the system disk of the first.
-        readMetadata(elsewhere);
-        for (var plug : elsewhere) {
-            if (query(plug, pace.queryLimit()) == State.ON) {
-                return Optional.of("the machine is off here, but device " + plug.name() + " says that it runs");
-            }
-        }
-        var running = disproof();
-        if (running.isPresent()) {
-            return running;
-        }
-        for (var step : steps) {
-            var failure = SavedMemory.discard(devices.get(step.device()),
-                    (device, action) -> call(new Step(step.device(), Optional.of(action)), device));
-            if (failure.isPresent()) {
-                return failure;
-            }
-        }
-        return Optional.empty();
-    }
-
     /** Fills {@link #before}, and returns the state of each plug that a decision of this run rests on. */
     private Map<FenceDevice, State> lookFirst(Set<FenceDevice> switchedOff) throws InterruptedException {
         var found = new HashMap<FenceDevice, State>();
         for (var device : devices) {
             var plug = device.plug();
-            if ((onlyIfOff || switchesOn(device)) && !found.containsKey(plug)) {
+            if ((onlyIfOff || switchesOn(device) || device.asksVirtd()) && !found.containsKey(plug)) {
                 boolean known = switchedOff.contains(plug) && !onlyIfOff;
-                found.put(plug, known ? State.OFF : query(device, pace.queryLimit()));
+                found.put(plug, known ? State.OFF : agents.query(device));
             }
             if (switchesOn(device)) {
                 boolean returns = switchedOff.contains(plug) || revived.contains(plug)
@@ -379,7 +350,7 @@ public final class MethodRun {
             var device = devices.get(index);
             if (!switchesOn(device) || !hold && switching(device) == Switching.REBOOT) {
                 steps.add(new Step(index, Optional.empty()));
-            } else if (actionOf(device).equals("reboot")) {
+            } else if (agents.actionOf(device).equals("reboot")) {
                 steps.add(new Step(index, OFF));
                 later.add(new Step(index, Optional.of("on")));
             } else {
@@ -390,10 +361,11 @@ public final class MethodRun {
     }
 
     private Switching switching(FenceDevice device) {
-        var agent = metadataOf(device);
+        var agent = agents.metadataOf(device);
         // The agent's own reboot would resume a machine that has been suspended since the query.
-        boolean whole = devices.size() == 1 && !device.callsSuspendedOff() || agent.isKnown() && !agent.canSwitch();
-        return Switching.of(before.get(device.plug()), whole && actionOf(device).equals("reboot"));
+        boolean resumes = device.callsSuspendedOff() && !device.asksVirtd();
+        boolean whole = devices.size() == 1 && !resumes || agent.isKnown() && !agent.canSwitch();
+        return Switching.of(before.get(device.plug()), whole && agents.actionOf(device).equals("reboot"));
     }
 
     private void switchOnAgain(List<Step> steps, List<String> failures) throws InterruptedException {
@@ -417,129 +389,33 @@ public final class MethodRun {
 
     /** A twin that goes on after {@link #stop}, which may come just after the power has gone. */
     private MethodRun unstopped() {
-        var twin = new MethodRun(catalogue, victim, devices, each);
-        twin.metadata.putAll(metadata);
-        return twin;
+        return new MethodRun(victim, devices, agents.unstopped());
     }
 
     /** After a failure: a plug that was on and is off now was switched by this run, so the next may switch it on. */
     private void noteSwitchedOff(Set<FenceDevice> switchedOff) throws InterruptedException {
-        var asker = unstopped().at(pace);
+        var asker = agents.unstopped().at(agents.pace());
         for (var plug : before.entrySet()) {
-            if (plug.getValue() == State.ON && asker.query(plug.getKey(), pace.queryLimit()) == State.OFF) {
+            if (plug.getValue() == State.ON && asker.query(plug.getKey()) == State.OFF) {
                 switchedOff.add(plug.getKey());
             }
         }
     }
 
-    /** Any hint of "off" counts here, because it only keeps the node off. */
-    private State query(FenceDevice device, Duration limit) throws InterruptedException {
-        var program = catalogue.find(device.agent());
-        if (program.isEmpty() || !metadataOf(device).knowsStatus()) {
-            return State.UNASKED;
-        }
-        try {
-            var input = AgentInput.of(device, victim, Optional.of("status"), metadataOf(device));
-            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace).within(limit));
-            return end.success() ? State.ON : end.hintsAtOff() ? State.OFF : State.UNKNOWN;
-        } catch (IOException unstartable) {
-            return State.UNKNOWN;
-        }
-    }
-
     /** Whether the device ends by switching the node on, in a way that can be left out. */
     private boolean switchesOn(FenceDevice device) {
-        var action = actionOf(device);
-        var agent = metadataOf(device);
+        var action = agents.actionOf(device);
+        var agent = agents.metadataOf(device);
         return action.equals("on") || action.equals("enable")
                 || action.equals("reboot") && (!agent.isKnown() || agent.actions().contains("off"));
     }
 
-    /** The configured or default action; empty where that is unknown. */
-    private String actionOf(FenceDevice device) {
-        var agent = metadataOf(device);
-        return AgentInput.of(device, victim, Optional.empty(), agent).value("action")
-                .orElse(agent.isKnown() ? agent.defaultAction() : "").toLowerCase(Locale.ROOT);
-    }
-
-    private void readMetadata() throws InterruptedException {
-        readMetadata(devices);
-    }
-
-    private void readMetadata(List<FenceDevice> of) throws InterruptedException {
-        for (var agent : of.stream().map(FenceDevice::agent).distinct().toList()) {
-            var program = catalogue.find(agent);
-            try {
-                if (program.isPresent()) {
-                    metadata.put(agent, catalogue.read(program.get()));
-                }
-            } catch (IOException failed) {
-                unanswered.put(agent, failed.getMessage());
-            }
-        }
-    }
-
-    private AgentMetadata metadataOf(FenceDevice device) {
-        return metadata.getOrDefault(device.agent(), AgentMetadata.NONE);
-    }
-
     private AgentInput input(Step step) {
-        var device = devices.get(step.device());
-        return AgentInput.of(device, victim, step.action(), metadataOf(device));
+        return agents.input(devices.get(step.device()), step.action());
     }
 
     private FenceAgentProcess.End call(Step step) throws InterruptedException {
-        return call(step, devices.get(step.device()));
-    }
-
-    private FenceAgentProcess.End call(Step step, FenceDevice device) throws InterruptedException {
-        if (device.needsPacemaker()) {
-            return refuse(step, Optional.empty(), Result.AGENT, PacemakerRedirect.REFUSAL);
-        }
-        var program = catalogue.find(device.agent());
-        if (program.isEmpty()) {
-            return refuse(step, Optional.empty(), Result.FORK, "not found in " + catalogue.places());
-        }
-        var input = AgentInput.of(device, victim, step.action(), metadataOf(device));
-        var needed = Optional.ofNullable(unanswered.get(device.agent()))
-                .flatMap(why -> needForMetadata(device, input).map(need -> why + ", so " + need));
-        if (needed.isPresent()) {
-            return refuse(step, Optional.of(input), Result.AGENT, needed.get());
-        }
-        logSpelling(device, input);
-        try {
-            var end = agents.run(AgentCall.of(program.get(), input, metadataOf(device), pace), victim, device,
-                    metadataOf(device), catalogue.times().andThen(times::add));
-            each.accept(new DeviceResult(step.device(), device.agent(), Optional.of(input),
-                    end.success() ? Result.SUCCESS : Result.AGENT, end.success() ? "" : end.why()));
-            return end;
-        } catch (IOException unstartable) {
-            return refuse(step, Optional.of(input), Result.FORK, unstartable.getMessage());
-        }
-    }
-
-    /** Why it is not safe to run a device without its agent's metadata; empty if it is. */
-    private Optional<String> needForMetadata(FenceDevice device, AgentInput input) {
-        if (devices.size() > 1 && input.value("action").isEmpty()) {
-            // It may reboot: one supply after the other, and the node would never lose power.
-            return Optional.of("its default action is unknown; give device " + device.name() + " an action");
-        }
-        return input.lines().stream().map(Setting::name).filter(OldSpellings::isObsolete).findFirst()
-                .map(old -> "it may ignore " + old + " of device " + device.name() + "; write "
-                        + OldSpellings.current(old) + " instead");
-    }
-
-    private void logSpelling(FenceDevice device, AgentInput input) {
-        var notes = unanswered.containsKey(device.agent()) ? List.of(unanswered.get(device.agent()))
-                : metadataOf(device).document().isEmpty()
-                        ? List.of("has no metadata; its attributes are passed unchanged") : input.translations();
-        notes.stream().map(note -> "fence device " + device.name() + ": " + device.agent() + ": " + note)
-                .filter(catalogue::isNews).forEach(line -> LOG.info("{}", line));
-    }
-
-    private FenceAgentProcess.End refuse(Step step, Optional<AgentInput> input, Result result, String why) {
-        each.accept(new DeviceResult(step.device(), devices.get(step.device()).agent(), input, result, why));
-        return new FenceAgentProcess.End(-1, new byte[0], why);
+        return agents.call(step.device(), devices.get(step.device()), step.action());
     }
 
     /**
@@ -570,7 +446,7 @@ public final class MethodRun {
                 if (state != State.ON || !left.isPositive()) {
                     return false;
                 }
-                state = query(plug, left);
+                state = agents.query(plug, left);
                 Thread.sleep(state == State.ON ? BETWEEN_QUERIES : Duration.ZERO);
             }
         }

@@ -2,8 +2,11 @@ package org.quorate.fencing;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.xml.Setting;
+import org.quorate.fencing.StatusCheck.State;
 
 /**
  * The memory of a suspended machine, which some agents call off. Their {@code off} does nothing to such a machine, and
@@ -13,26 +16,71 @@ import org.quorate.config.xml.Setting;
 final class SavedMemory {
     private static final String MISSING_AS_OFF = "missing_as_off";
 
-    private SavedMemory() {}
+    private final MethodAgents agents;
+    /** The devices that have carried out an {@code off}, by their position in the method. */
+    private final SortedMap<Integer, FenceDevice> switchedOff = new TreeMap<>();
+    /** Whether a hypervisor has found the machine running. It is then saved on none. */
+    private boolean cutRunning;
 
-    /** Runs a device's agent. */
-    @FunctionalInterface
-    interface Agent {
-        FenceAgentProcess.End call(FenceDevice device, String action) throws InterruptedException;
+    SavedMemory(MethodAgents agents) {
+        this.agents = agents;
     }
 
-    /** Discards it on a device that has just said "off". Returns the reason of a failure. */
-    static Optional<String> discard(FenceDevice device, Agent agent) throws InterruptedException {
+    /**
+     * Takes note of a successful call.
+     *
+     * @param before what the device said just before it
+     */
+    void note(int position, FenceDevice device, String action, State before, FenceAgentProcess.End end) {
+        cutRunning |= device.callsSuspendedOff() && (device.asksVirtd() ? before == State.ON : end.cutThePower());
+        if (action.equals("off")) {
+            switchedOff.put(position, device);
+        }
+    }
+
+    /** The plugs that may still have the machine's memory. */
+    List<FenceDevice> plugs() {
+        return switchedOff.values().stream().filter(this::mayKeepMemory).map(FenceDevice::plug).toList();
+    }
+
+    private boolean mayKeepMemory(FenceDevice device) {
+        return Switching.leavesMemory(device.callsSuspendedOff(), cutRunning);
+    }
+
+    /** Why the machine must not be started: a second copy would write to the system disk of the one at these plugs. */
+    Optional<String> runsAt(List<FenceDevice> elsewhere) throws InterruptedException {
+        agents.readMetadata(elsewhere);
+        for (var plug : elsewhere) {
+            if (agents.query(plug) == State.ON) {
+                return Optional.of("the machine is off here, but device " + plug.name() + " says that it runs");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Discards it at all {@link #plugs}. Returns the reason of a failure. */
+    Optional<String> discard() throws InterruptedException {
+        for (var use : switchedOff.entrySet()) {
+            var failure = mayKeepMemory(use.getValue()) ? discard(use.getKey(), use.getValue())
+                    : Optional.<String>empty();
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> discard(int position, FenceDevice device) throws InterruptedException {
         // With that setting, the agent would wait in vain for a machine that does not exist to come on.
         var strict = new FenceDevice(device.name(), device.agent(), strict(device.own()), strict(device.shared()));
-        var on = agent.call(strict, "on");
+        var on = agents.call(position, strict, Optional.of("on"));
         if (on.foundNoMachine() && !strict.equals(device)) {
             return Optional.empty();
         }
         if (!on.success()) {
             return failure(device, "cannot be started: " + on.why());
         }
-        var off = agent.call(device, "off");
+        var off = agents.call(position, device, Optional.of("off"));
         if (!off.success()) {
             return failure(device, "was started, but cannot be switched off again: " + off.why());
         }

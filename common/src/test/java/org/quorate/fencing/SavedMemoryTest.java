@@ -50,6 +50,7 @@ class SavedMemoryTest {
 
     @TempDir
     private Path folder;
+    private String agent = "fence_virsh";
 
     @BeforeEach
     void install() throws IOException {
@@ -76,6 +77,23 @@ class SavedMemoryTest {
         """)
     void succeedsOnlyWithoutMemory(String configured, String happens, boolean success) throws Exception {
         assertThat(method(configured).fence(new HashSet<>()).success()).isEqualTo(success);
+        assertThat(done()).isEqualTo(happens);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # configured     | happens
+          reboot running | booted,
+          off running    | destroyed,
+          reboot saved   | resumed, destroyed,
+          off saved      | resumed, destroyed,
+        """)
+    void aClientOfFenceVirtdIsJudgedByItsStatus(String configured, String happens) throws Exception {
+        agent = "fence_xvm";
+        Files.setPosixFilePermissions(Files.writeString(folder.resolve(agent), AGENT.replace("Success:", "")),
+                PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(method(configured).fence(new HashSet<>()).success()).isTrue();
         assertThat(done()).isEqualTo(happens);
     }
 
@@ -114,9 +132,9 @@ class SavedMemoryTest {
         return new MethodRun(new AgentCatalogue(List.of(folder)), "n2", devices(configured), _ -> { });
     }
 
-    private static List<FenceDevice> devices(String configured) {
+    private List<FenceDevice> devices(String configured) {
         return Stream.of(configured.split(", ")).map(one -> List.of(one.split(" ")))
-                .map(words -> new FenceDevice(words.get(1), "fence_virsh",
+                .map(words -> new FenceDevice(words.get(1), agent,
                         List.of(new Setting("action", words.getFirst()), new Setting("plug", words.get(1))),
                         words.stream().skip(2).map(name -> new Setting(name, "1")).toList())).toList();
     }

@@ -147,6 +147,27 @@ class FencedTest {
         assertThat(client.domain().victims()).isZero();
     }
 
+    @Test
+    void anUndeclaredStorageAgentReleasesNothingAndFailsItsTest() throws Exception {
+        configure(1, "fence_san");
+        Files.setPosixFilePermissions(Files.writeString(trace("fence_san"), """
+                #!/bin/sh
+                [ "$1" != -o ] || exec echo '<resource-agent><parameters><parameter name="action">\
+                <content default="off"/></parameter></parameters><actions><action name="status"/>\
+                <action name="off"/><action name="on"/></actions></resource-agent>'
+                grep -q action=status || touch "$0.cut"
+                """), PosixFilePermissions.fromString("rwx------"));
+        start();
+        join();
+        awaitDecision("fence device dev of node2: fence_san cannot reboot, so it leaves the node running");
+
+        cmand.fail();
+
+        awaitDecision("method 1 failed: fence_san cannot reboot");
+        assertThat(cmand.asked()).noneMatch(CmanRequest.ReportFenced.class::isInstance);
+        assertThat(trace("fence_san.cut")).doesNotExist();
+    }
+
     /** Gives node2 two methods whose devices are files: {@code NAME.power} is read, {@code NAME.told} written. */
     private void twoMethods(String first, String backup) throws Exception {
         Files.writeString(paths.clusterConf(), Files.readString(paths.clusterConf())

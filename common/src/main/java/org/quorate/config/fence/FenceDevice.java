@@ -20,11 +20,14 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
 
     /** Their {@code status} says "off" for a suspended or sleeping machine, and their {@code on} resumes it. */
     private static final Set<String> CALL_SUSPENDED_OFF = Set.of("fence_amt", "fence_amt_ws", "fence_nutanix_ahv",
-            "fence_ovm", "fence_skalar", "fence_vbox", "fence_virsh", "fence_vmware", "fence_vmware_rest",
-            "fence_vmware_soap", "fence_vmware_vcloud");
+            "fence_ovm", "fence_pve", "fence_skalar", "fence_vbox", "fence_virsh", "fence_virt", "fence_vmware",
+            "fence_vmware_rest", "fence_vmware_soap", "fence_vmware_vcloud", "fence_xvm");
+    /** The clients of fence_virtd. */
+    private static final Set<String> ASK_VIRTD = Set.of("fence_virt", "fence_xvm");
     /** They cut a node off from its storage or from a network, and leave it running. */
     private static final Set<String> LEAVE_RUNNING = Set.of("fence_aws_vpc_net", "fence_brocade", "fence_cisco_mds",
-            "fence_gnbd", "fence_ifmib", "fence_mcdata", "fence_mpath", "fence_sanbox2", "fence_scsi", "fence_vixel");
+            "fence_compute", "fence_gnbd", "fence_ifmib", "fence_mcdata", "fence_mpath", "fence_sanbox2", "fence_scsi",
+            "fence_vixel");
 
     /** They switch an outlet, so a machine that they call off has no power, and has lost its memory. */
     private static final Set<String> SWITCH_OUTLETS = Set.of("fence_apc", "fence_apc_snmp", "fence_cdu",
@@ -35,7 +38,7 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
             "fence_(ipmilan|ipmilanplus|ilo[0-9]?(_ssh|_mp)?|idrac|imm|drac|redfish|amt|amt_ws|rsa|rsb|irmc|alom)");
     /** Further agents that switch a machine: those of blade chassis and hypervisors. */
     private static final Set<String> SWITCH_MACHINES = Set.of("fence_bladecenter", "fence_cisco_ucs", "fence_drac5",
-            "fence_hpblade", "fence_ibmblade", "fence_lpar", "fence_pve", "fence_rhevm", "fence_virt", "fence_xvm");
+            "fence_hpblade", "fence_ibmblade", "fence_lpar", "fence_rhevm");
 
     public FenceDevice {
         own = List.copyOf(own);
@@ -50,6 +53,14 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     /** Whether the agent is known to report a suspended machine as off. */
     public boolean callsSuspendedOff() {
         return CALL_SUSPENDED_OFF.contains(agentName());
+    }
+
+    /**
+     * Whether the agent is a client of fence_virtd. Its {@code off} does not tell whether the machine ran. Its
+     * {@code reboot} resumes nothing, and is the only action that brings a transient machine back.
+     */
+    public boolean asksVirtd() {
+        return ASK_VIRTD.contains(agentName());
     }
 
     /** Whether the agent is known to cut the mains. A management board also says "off" of a machine that sleeps. */
@@ -69,15 +80,20 @@ public record FenceDevice(String name, String agent, List<Setting> own, List<Set
     }
 
     /**
-     * Whether it only cuts a node's access. A node that undoes a device's fencing by itself must be running, unless the
-     * agent is known to switch power.
+     * Whether it only cuts a node's access. Unless the agent is known to switch power, that follows from the old action
+     * {@code disable}, or from a use in {@code <unfence>}: a node that undoes a fencing by itself must be running.
      *
      * @param unfence the node's devices of {@code <unfence>}
      */
     public boolean onlyCutsAccess(List<FenceDevice> unfence) {
-        boolean switchesPower = switchesOutlet() || callsSuspendedOff() || isBoard()
-                || SWITCH_MACHINES.contains(agentName());
-        return leavesRunning() || !switchesPower && isAmong(unfence);
+        boolean disables = setting("action").or(() -> setting("option")).filter("disable"::equalsIgnoreCase)
+                .isPresent();
+        return leavesRunning() || !switchesPower() && (disables || isAmong(unfence));
+    }
+
+    /** Whether the agent is known to switch a machine or its outlet. */
+    public boolean switchesPower() {
+        return switchesOutlet() || callsSuspendedOff() || isBoard() || SWITCH_MACHINES.contains(agentName());
     }
 
     /** Whether one of these is a use of the same device. */

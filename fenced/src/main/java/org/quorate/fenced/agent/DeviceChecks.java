@@ -22,6 +22,7 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.xml.Problem;
 import org.quorate.fenced.core.state.DomainView;
@@ -29,6 +30,7 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.fencing.AgentMetadata;
 import org.quorate.fencing.FenceFindings;
 import org.quorate.fencing.OffVerdict;
 import org.quorate.fencing.OffVerdict.Presence;
@@ -37,6 +39,7 @@ import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
 import org.quorate.fencing.TestReport;
+import org.quorate.fencing.UndeclaredStorage;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DeviceAnswer;
@@ -368,6 +371,12 @@ public final class DeviceChecks implements Closeable {
 
     /** Asks again after a bad answer: the device may have been busy, or the member may have just lost its power. */
     private List<Answer> ask(NodeConfig node, FenceMethod method) throws InterruptedException {
+        var undeclared = UndeclaredStorage.in(method.devices(), node.unfence(),
+                device -> catalogue.metadataIfInstalled(device.agent()).orElse(AgentMetadata.NONE));
+        if (undeclared.isPresent()) {
+            return method.devices().stream().map(FenceDevice::plug).distinct()
+                    .map(plug -> new Answer(plug, State.UNKNOWN, StatusCheck.UNTIMED_ORDER, undeclared.get())).toList();
+        }
         var began = Clock.MONOTONIC.now();
         var answers = new StatusCheck(catalogue, node.name()).ask(method);
         var presence = presenceOf(node.name());

@@ -174,6 +174,10 @@ public final class MethodRuns implements Closeable {
     }
 
     private MethodRun.Outcome fence(MethodRun run, RunMethod what, Set<FenceDevice> plugs) throws InterruptedException {
+        var undeclared = run.whyLeftRunning(nodes.unfence(what.victim().name()));
+        if (undeclared.isPresent()) {
+            return new MethodRun.Outcome(false, false, undeclared.get());
+        }
         if (what.holdOff() == HoldOff.NO) {
             var outcome = run.fence(plugs);
             if (outcome.success()) {

@@ -117,7 +117,9 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
                 hit.accept(new Hit(method, run));
             }
             if (outcome.success()) {
-                return node.isLeftRunningBy(node.methods().get(method)) ? Result.CUT_OFF : Result.SUCCESS;
+                boolean runs = node.isLeftRunningBy(node.methods().get(method))
+                        || run.whyLeftRunning(node.unfence()).isPresent();
+                return runs ? Result.CUT_OFF : Result.SUCCESS;
             }
         }
         return methods.isEmpty() ? Result.UNDEFINED : Result.FAILED;

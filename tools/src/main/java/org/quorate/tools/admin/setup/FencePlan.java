@@ -49,6 +49,15 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
                     metadata.apply(agent).orElse(AgentMetadata.NONE), new TreeMap<>(), perNode);
         }
 
+        /** Whether only its metadata shows that it cuts access, so that cluster.conf must say so by unfencing. */
+        private boolean isUnknownStorage() {
+            return !kindOf(agent).leavesRunning() && !kindOf(agent).switchesPower() && metadata.onlyCutsAccess();
+        }
+
+        private boolean needsUnfencing() {
+            return kindOf(agent).needsUnfencing() || isUnknownStorage();
+        }
+
         private boolean onlyListens() {
             return kindOf(agent).onlyListens();
         }
@@ -57,12 +66,12 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
             var settings = Stream.concat(Stream.of(shared), perNode.values().stream())
                     .flatMap(parameters -> parameters.entrySet().stream())
                     .map(parameter -> new Setting(parameter.getKey(), parameter.getValue())).toList();
-            return new FenceDevice(name, agent, settings, List.of()).leavesRunning();
+            return isUnknownStorage() || new FenceDevice(name, agent, settings, List.of()).onlyCutsAccess(List.of());
         }
 
         /** Whether it is to switch on again. A device that has cut the storage would let the node back in. */
         private boolean cyclesPower() {
-            return !onlyListens() && !kindOf(agent).leavesRunning() && (metadata.canSwitch() || !metadata.isKnown());
+            return !onlyListens() && !leavesRunning() && (metadata.canSwitch() || !metadata.isKnown());
         }
 
         private NewElement element(String tag, Map<String, String> parameters) {
@@ -158,7 +167,7 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
 
     /** A node's element {@code fence}, and {@code unfence} if a device needs that. */
     List<NewElement> sections(String node) {
-        var unfence = devices.stream().filter(device -> kindOf(device.agent()).needsUnfencing()).map(device -> {
+        var unfence = devices.stream().filter(Device::needsUnfencing).map(device -> {
             var parameters = new TreeMap<>(device.perNode().get(node));
             parameters.put("action", "on");
             return device.element("device", parameters);

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.fencing.AgentMetadata;
 
 class ClusterPlanTest {
     @ParameterizedTest
@@ -28,6 +31,19 @@ class ClusterPlanTest {
     void aMethodThatLeavesANodeRunningGetsAWatchdog(String nodes, String agent, boolean watchdog) throws IOException {
         assertThat(WatchdogConfig.of(ClusterConfig.read(fencedBy(agent, nodes)).orRefuse("plan")).isPresent())
                 .isEqualTo(watchdog);
+    }
+
+    @Test
+    void anAgentThatDescribesItselfAsStorageIsDeclaredSo() throws IOException {
+        var nodes = List.of("a", "b", "c");
+        var metadata = new AgentMetadata(Map.of("action", "off"), List.of(), Set.of("on", "off"), Optional.empty());
+        var fencing = FencePlan.parse(List.of("fence_san"), List.of(), List.of(), nodes, _ -> Optional.of(metadata));
+
+        var config = ClusterConfig.read(new ClusterPlan("shop", nodes, Optional.empty(), false, Optional.empty())
+                .configuration(fencing)).orRefuse("plan");
+
+        assertThat(WatchdogConfig.of(config)).isPresent();
+        assertThat(config.nodes()).allSatisfy(node -> assertThat(node.storageMethods()).hasSize(1));
     }
 
     @Test
