@@ -61,6 +61,12 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
                 .allMatch(device -> device.needsUnfencing() && device.isAmong(unfence));
     }
 
+    /** Whether removing its key is the only way to fence it without a person. */
+    public boolean isFencedOnlyByReservations() {
+        return isFencedByReservations()
+                && methods.stream().filter(FenceMethod::isAutomatic).allMatch(this::isLeftRunningBy);
+    }
+
     /** Whether the file gives it a number. */
     public boolean hasId() {
         return id > 0;

@@ -15,6 +15,8 @@ import org.quorate.config.xml.Section;
  * @param lease   how long a node goes on feeding after a majority last confirmed it: the token timeout
  */
 public record WatchdogConfig(String device, Duration timeout, Duration lease) {
+    /** The longest timeout to which a driver may raise a shorter one. More is for the administrator to choose. */
+    public static final Duration LONGEST_ROUNDED = Duration.ofSeconds(10);
 
     /** The watchdog of a cluster; empty unless {@code fence_daemon} names a device. */
     public static Optional<WatchdogConfig> of(ClusterConfig config) {
@@ -39,6 +41,14 @@ public record WatchdogConfig(String device, Duration timeout, Duration lease) {
                             + " nodes by fence_scsi, with an <unfence>");
         }
         return device.map(path -> new WatchdogConfig(path, timeout, token));
+    }
+
+    /**
+     * Whether this node feeds its watchdog after an override only while the disks have its key. A majority that has
+     * just booted can then go on without it, although no device switches it off.
+     */
+    public static boolean followsKeyOf(NodeConfig node, ClusterConfig config) {
+        return node.isFencedOnlyByReservations() && !config.cman().twoNode() && of(config).isPresent();
     }
 
     /** Whether the watchdog is on, and some node has no other way of being fenced. */

@@ -19,10 +19,20 @@ final class PairScenario {
         var conf = Simulation.text("two-nodes.conf")
                 .replace("token=\"600\"", "token=\"" + chance.oneOf(List.of(600, 3000, 10_000)) + "\"")
                 .replace("<fence_daemon ", "<fence_daemon post_fail_delay=\"" + chance.oneOf(List.of(0, 0, 9)) + "\" ");
+        if (isVirtual(seed)) {
+            return Scenario.checked(seed, " --pair", withoutBackup(conf).replaceAll("fence_\\w+(?=\")", "fence_virsh"))
+                    .with(site -> slowDown(site, chance)).faults(FenceDeviceFaults.suspensionsOfPair())
+                    .eventually(new EveryServiceRuns());
+        }
         int failing = chance.oneOf(List.of(0, 0, 300));
         return Scenario.checked(seed, " --pair", chance.permille(500) ? conf : withoutBackup(conf))
                 .with(site -> slowDown(site, chance)).with(site -> site.fences().failing(failing))
                 .faults(FenceDeviceFaults.splitsOfPair()).eventually(new EveryServiceRuns());
+    }
+
+    /** Whether this seed's nodes are virtual machines, which are suspended instead of split. */
+    static boolean isVirtual(long seed) {
+        return Math.floorMod(seed, 4) == 3;
     }
 
     private static String withoutBackup(String conf) {

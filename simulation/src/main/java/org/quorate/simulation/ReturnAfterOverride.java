@@ -65,11 +65,21 @@ final class ReturnAfterOverride {
         runFor(site, STEP);
         CmanTool.expect(survivor, 1);
         runFor(site, STEP);
+        // No storage method serves a takeover by order.
+        site.nodes().stream().filter(node -> node != survivor && lacksPowerMethod(node)).forEach(node -> {
+            survivor.vouchForOff(node);
+            runFor(site, Duration.ofSeconds(1));
+        });
         if (site.services().contains(DATABASE)) {
             survivor.rgmanager().ifPresent(manager -> manager.ask(
                     new RgRequest.Act(ServiceRequest.FORCE, DATABASE, 0, false), _ -> { }));
             runFor(site, STEP);
         }
+    }
+
+    private static boolean lacksPowerMethod(SimulatedNode node) {
+        return node.config().node(node.machine().name().name())
+                .filter(one -> one.storageMethods().equals(one.methods())).isPresent();
     }
 
     private static boolean runsDatabase(Site site, SimulatedNode node) {

@@ -29,7 +29,8 @@ final class StorageScenario {
         var chance = Chance.of(~seed);
         var conf = byStorage(chance.permille(250) ? QuorumDiskScenario.withArbiter(text) : text, chance.permille(300));
         boolean watchdog = chance.permille(750);
-        return cluster(seed, option, watchdog ? WatchdogScenario.withWatchdog(conf, chance.between(2, 5)) : conf)
+        var guarded = watchdog ? WatchdogScenario.withWatchdog(conf, chance.between(2, 5)) : conf;
+        return ReturnAfterOverride.forSomeSeeds(seed, 250, guarded, chosen -> cluster(seed, option, chosen))
                 .with(site -> WatchdogScenario.drift(site, chance)).faults(Faults.all())
                 .faults(watchdog ? WatchdogFaults.all() : List.of())
                 .faults(chance.oneOf(List.of(List.<Fault>of(), Degradations.all(), Commands.all())));
@@ -38,11 +39,8 @@ final class StorageScenario {
     /** A cluster without faults. A node that was waited out may run on, as in {@link WatchdogScenario#cluster}. */
     static Simulation cluster(long seed, String option, String conf) {
         var simulation = Simulation.of(seed, seed + option, conf.getBytes(UTF_8));
-        boolean pair = simulation.config().cman().twoNode();
-        var checked = Scenario.alwaysWith(simulation, pair, new NothingHeldOnceSettled())
-                .eventually(new EveryServiceRuns());
-        // Elsewhere, a late agent can remove the key of a node that has just booted. quorate check reports that.
-        return pair ? checked.eventually(new EveryNodeHasItsKey()) : checked;
+        return Scenario.alwaysWith(simulation, simulation.config().cman().twoNode(), new NothingHeldOnceSettled())
+                .eventually(new EveryServiceRuns(), new EveryNodeHasItsKey());
     }
 
     /** Gives each node {@code fence_scsi}, before its other methods or in their place. */

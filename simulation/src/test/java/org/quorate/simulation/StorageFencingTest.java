@@ -1,6 +1,7 @@
 package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
+import org.quorate.simulation.daemon.Reservations;
 
 /** Clusters whose only fence method is {@code fence_scsi}, with the default timeouts. */
 class StorageFencingTest {
@@ -104,9 +106,75 @@ class StorageFencingTest {
         });
     }
 
+    @ParameterizedTest(name = "with watchdogs: {0}")
+    @ValueSource(booleans = {true, false})
+    void oneOfThreeThatLosesItsKeyAfterItsBootGetsItBack(boolean watchdog) {
+        play(watchdog ? withWatchdog(THREE) : THREE, script -> {
+            var repair = script.site().reservations().disconnect(new NodeId(1));
+            script.isolate(3);
+            script.await("it is a victim", () -> script.epoch(1).isVictim(new NodeId(3)));
+            script.node(3).reboot();
+            script.await("it has unfenced itself", () -> script.node(3).isComplete());
+            repair.run();
+            script.await("the late agent removes the new key", () -> !hasKey(script, 3));
+            assertThat(script.epoch(1).isVictim(new NodeId(3))).isTrue();
+
+            heal(script);
+
+            script.await("it is a member with its key", 180,
+                    () -> hasKey(script, 3) && script.epoch(1).members().size() == 3);
+        });
+    }
+
+    @Test
+    void aBootedMajorityGoesOnWithinFiveMinutesWithoutANodeThatHangs() {
+        play(ReturnAfterOverride.withDefaultDelay(withWatchdog(THREE)), script -> {
+            script.site().nodes().forEach(node -> node.machine().powerOff());
+            script.node(2).machine().powerOn();
+            script.node(3).machine().powerOn();
+
+            script.runFor(235);
+            assertThat(hasKey(script, 1)).as("it may only boot slowly").isTrue();
+
+            script.await("it runs again", 60,
+                    () -> script.isStarted(service(script), 2) || script.isStarted(service(script), 3));
+        });
+    }
+
+    @Test
+    void aNodeThatWentOnAloneIsResetBeforeABootedMajorityStarts() {
+        returnAfterOverride(_ -> { });
+    }
+
+    @Test
+    void aNodeThatWentOnAloneAndIgnoresItsKeyBreaksAnInvariant() {
+        assertThatThrownBy(() -> returnAfterOverride(
+                script -> script.site().reservations().breakRule(Reservations.BrokenRule.LEASE_IGNORES_KEY)))
+                .hasMessageContaining("two quorate partitions");
+    }
+
+    private static void returnAfterOverride(Consumer<Script> change) {
+        play(ReturnAfterOverride.withDefaultDelay(withWatchdog(THREE)), script -> {
+            change.accept(script);
+            ReturnAfterOverride.override(script.site(), script.node(1));
+            script.await("it runs alone", () -> runsAll(script, 1));
+            int boots = script.node(1).machine().boots();
+            script.node(2).machine().powerOn();
+            script.node(3).machine().powerOn();
+            script.runFor(235);
+            assertThat(runsAll(script, 1)).isTrue();
+            assertThat(script.node(1).machine().boots()).isEqualTo(boots);
+            script.process(1, "rgmanager").pause();
+
+            script.await("the others run it", 60,
+                    () -> script.isStarted(service(script), 2) || script.isStarted(service(script), 3));
+        });
+    }
+
     private static void heal(Script script) {
-        script.site().links().mend(new NodeId(1), new NodeId(2));
-        script.site().links().mend(new NodeId(2), new NodeId(1));
+        var ids = script.site().nodes().stream().map(node -> node.machine().id()).toList();
+        ids.forEach(one -> ids.stream().filter(other -> !script.site().links().hears(one, other))
+                .forEach(other -> script.site().links().mend(one, other)));
     }
 
     private static void awaitBothWithKeys(Script script) {

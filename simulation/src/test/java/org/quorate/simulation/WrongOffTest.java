@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
 
@@ -80,7 +81,7 @@ class WrongOffTest {
             Scenario.checked(seed, "", conf).with(site -> site.strike(SETTLED, () -> {
                 site.fences().answerAtOnce();
                 site.fences().cutLate(Duration.ofSeconds(6));
-                // Unlike a real node, a simulated one may miss its peer as soon as it is resumed.
+                // By cluster.conf these devices resume nobody, so node2 would give its order at once.
                 site.fences().unreachable(TWO, ONE);
                 site.fences().save(TWO);
             })).tracedTo(lines::add).run(Duration.ofMinutes(2));
@@ -89,6 +90,41 @@ class WrongOffTest {
             assertThat(String.join("\n", lines)).as("seed %d", seed).containsSubsequence("node2 is resumed",
                     "node2 cmand killed by node 1", "of node2 is cut by", "fence node2 success")
                     .doesNotContain("killed by node 2", "of node1 is cut by");
+        }
+    }
+
+    @ParameterizedTest(name = "node {0}")
+    @ValueSource(ints = {1, 2})
+    void aResumedNodeOfAPairIsOffBeforeItsOwnOrder(int saved) {
+        var conf = Simulation.text("two-nodes.conf").replace("\"600\"", "\"10000\"")
+                .replaceAll("fence_\\w+(?=\")", "fence_virsh");
+        Script.play(conf, script -> {
+            script.startAll();
+            script.site().services().forEach(service -> script.place(service.text(), saved));
+            script.runFor(5);
+            List.of(ONE, TWO).forEach(node -> script.site().fences().switchWithin(node, PairScenario.SLOWEST_SWITCH));
+            int boots = script.node(3 - saved).machine().boots();
+
+            script.site().fences().save(new NodeId(saved));
+            script.isolate(saved);
+
+            script.await("the other runs all", () -> script.site().services().stream()
+                    .allMatch(service -> script.isStarted(service.text(), 3 - saved)));
+            script.runFor(30);
+            assertThat(script.node(3 - saved).machine().isOn()).isTrue();
+            assertThat(script.node(3 - saved).machine().boots()).isEqualTo(boots);
+        });
+    }
+
+    @Test
+    void aWrongPlugReleasesNothingWhileTheOldCmandAnswers() {
+        for (long seed = FIRST_SEED + 1; seed <= FIRST_SEED + 5; seed++) {
+            var lines = trace(seed, "three-nodes.conf", SETTLED.plusSeconds(30), site -> site.strike(SETTLED, () -> {
+                site.fences().miswire(ONE, 1);
+                site.node(ONE).cmand().orElseThrow().process().pause();
+            }));
+            assertThat(String.join("\n", lines)).as("seed %d", seed).containsSubsequence(
+                    "method 1 failed: its cmand still answers", "of node1 is cut by", "fenced by method 2");
         }
     }
 

@@ -371,6 +371,7 @@ public final class Membership {
     private List<MembershipEffect> renewLease(Moment now) {
         var peers = rounds.counting().stream().filter(peer -> !isAtRest() || ordering.isMember(peer)).toList();
         var effects = new ArrayList<>(lease.renew(peers, now));
+        effects.addAll(watchdog.askDisks(now));
         var silent = lease.endedBy(now);
         if (!silent.isEmpty()) {
             effects.addAll(goOnWithout(silent, now));

@@ -41,8 +41,7 @@ final class ArmedDevice {
     /** The size of {@code struct watchdog_info}, in ints: options, firmware version and 32 bytes of identity. */
     private static final int INFO_INTS = 10;
     private static final int IDENTITY_OFFSET = 8;
-    /** A longer least timeout would slow every failover so much that the administrator should choose it. */
-    private static final int LONGEST_ROUNDED_SECONDS = 10;
+    private static final int LONGEST_ROUNDED_SECONDS = Math.toIntExact(WatchdogConfig.LONGEST_ROUNDED.toSeconds());
     private static final MethodHandle IOCTL = link("ioctl",
             FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS), ERRNO, Linker.Option.firstVariadicArg(2));
     private static final MethodHandle WRITE =

@@ -248,9 +248,9 @@ class MembershipScenariosTest {
 
         /** With {@code storage}, each node has one fence method, which leaves it running. */
         private StorageFencing storage(List<ConfiguredNode> nodes, boolean twoNode) {
-            return !given.containsKey("storage") ? StorageFencing.NONE
-                    : new StorageFencing(nodes.stream().map(ConfiguredNode::name).toList(),
-                            twoNode ? List.of(new FenceMethod("disks", List.of())) : List.of());
+            var names = nodes.stream().map(ConfiguredNode::name).toList();
+            return !given.containsKey("storage") ? StorageFencing.NONE : new StorageFencing(names,
+                    List.of(new FenceMethod("disks", List.of())), twoNode, twoNode ? List.of() : names);
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */

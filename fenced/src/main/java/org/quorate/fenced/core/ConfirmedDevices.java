@@ -39,7 +39,11 @@ final class ConfirmedDevices {
 
     /** Whether the first method that the node has now is the one that said "on", and speaks of its power. */
     boolean has(FencePolicy policy, NodeName node) {
-        return policy.node(node).filter(one -> one.firstMethod().equals(methods.get(node))).isPresent()
-                && !policy.leavesRunning(node, 1);
+        return saidOn(policy, node) && !policy.leavesRunning(node, 1);
+    }
+
+    /** Whether the first method that the node has now is the one that said "on", be that of its power or its key. */
+    boolean saidOn(FencePolicy policy, NodeName node) {
+        return policy.node(node).filter(one -> one.firstMethod().equals(methods.get(node))).isPresent();
     }
 }

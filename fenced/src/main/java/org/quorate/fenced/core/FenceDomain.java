@@ -190,7 +190,7 @@ public final class FenceDomain {
         operations.addAll(manual.operations());
         toldNeed = race.needed(view.policy());
         todo.add(new Say(new Present(race.count(), race.revision(), operations, history.toTell(), toldNeed.toMillis(),
-                true, disproved.toTell())));
+                true, disproved.toTell(), true)));
     }
 
     /** The others hear of it before the claim is released, and so before any of them can take a turn. */

@@ -5,7 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
@@ -35,6 +37,8 @@ final class Race {
     private final SortedMap<NodeId, Integer> others = new TreeMap<>();
     /** How long the others need to switch this node off, as last heard. */
     private final SortedMap<NodeId, Duration> cutUsWithin = new TreeMap<>();
+    /** The other nodes that begin a race at once, as last heard. Both must count their slots from the same moment. */
+    private final SortedSet<NodeId> prompt = new TreeSet<>();
     /** The other member of the last epoch that had others; empty if it had several. */
     private Optional<Member> rival = Optional.empty();
     /** The number of services running here, as rgmanager last reported it. */
@@ -95,6 +99,10 @@ final class Race {
     void heardSpeed(NodeId from, Present present) {
         var told = Duration.ofMillis(Math.max(0, present.cutsMillis()));
         cutUsWithin.put(from, present.switching() ? told : guess(told));
+        prompt.remove(from);
+        if (!present.defersRace()) {
+            prompt.add(from);
+        }
     }
 
     private static Duration guess(Duration untilOrder) {
@@ -122,6 +130,7 @@ final class Race {
     void forget(NodeId node) {
         others.remove(node);
         cutUsWithin.remove(node);
+        prompt.remove(node);
     }
 
     /** The other has heard this revision; only the newest settles what it may believe. */
@@ -134,11 +143,25 @@ final class Race {
 
     /** When this node may fence the other, by the configuration or, without a written delay, by the devices' speed. */
     Turn against(NodeId other, FencePolicy policy) {
-        if (policy.raceDelay().isPresent()) {
-            return against(other, policy.raceDelay().get());
-        }
         // The same two numbers as the other has, so that the slots are equally long on both nodes.
         var needed = Collections.max(List.of(needed(policy), cutUsWithin.getOrDefault(other, guess(Duration.ZERO))));
+        return policy.raceDelay().map(written -> against(other, written))
+                .orElseGet(() -> byDevices(other, needed, policy)).after(lead(other, needed, policy));
+    }
+
+    /**
+     * How much later the race begins where fencing resumes a suspended machine. That machine cannot know of its
+     * suspension, and may miss its peer at once, as by a farewell. It must be off again before it gives an order.
+     */
+    private Duration lead(NodeId other, Duration needed, FencePolicy policy) {
+        if (prompt.contains(other) || policy.nodes().stream().noneMatch(FencePolicy.Node::resumable)) {
+            return Duration.ZERO;
+        }
+        var untilOff = needed.plus(MARGIN);
+        return policy.raceDelay().filter(written -> written.compareTo(untilOff) < 0).orElse(untilOff);
+    }
+
+    private Turn byDevices(NodeId other, Duration needed, FencePolicy policy) {
         var grace = policy.nodes().stream().anyMatch(node -> node.switching().size() > 1) ? GRACE : Duration.ZERO;
         var slot = covering(needed, policy).plus(grace);
         // A node that is off gives no order. One that is wrongly called off still gets the time to give its own.

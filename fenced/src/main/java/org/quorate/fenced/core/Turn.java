@@ -18,6 +18,12 @@ import org.quorate.time.Moment;
 record Turn(Duration later, Duration ifOff, Optional<Reason> why, Duration slot, Duration grace) {
     static final Turn FIRST = new Turn(Duration.ZERO, Duration.ZERO, Optional.empty(), Duration.ZERO, Duration.ZERO);
 
+    /** This turn in a race that begins so much later. A node that is off has resumed nobody, so that wait stays. */
+    Turn after(Duration lead) {
+        return lead.isZero() ? this
+                : new Turn(later.plus(lead), ifOff, why.or(() -> Optional.of(Reason.RACE_RESUMED)), slot, grace);
+    }
+
     /** The earliest moment for the next method, if this node's first slot began at {@code first}. */
     Moment nextMethod(Moment first, Moment now) {
         var begin = slot.isZero() ? now : slotFrom(first, now, grace);

@@ -66,6 +66,9 @@ final class VictimProgress {
      */
     boolean calledOff;
 
+    /** Whether its first method said "on" when it was a member with this node. If not, this may be a first start. */
+    private final boolean known;
+
     /** Whether this node tries once before the master's next round; cleared when it claims. */
     boolean standsIn;
 
@@ -91,7 +94,8 @@ final class VictimProgress {
     private boolean hurried;
 
     VictimProgress(Victim victim, Reason why, Reason delayed, Turn race, Optional<StrangerWait> stranger,
-            Moment now) {
+            boolean known, Moment now) {
+        this.known = known;
         this.victim = victim;
         this.why = why;
         this.delayed = delayed;
@@ -105,9 +109,14 @@ final class VictimProgress {
         return victim.id();
     }
 
+    /** Whether cutting its storage can help to settle it. */
+    boolean mayCutStorage(DomainView view) {
+        return view.mayCutStorage() || known && view.startsByKey();
+    }
+
     /** The first method after this one that can still achieve something. */
     OptionalInt methodAfter(int last, DomainView view) {
-        boolean cuts = view.mayCutStorage() && storageCutIn < victim.failedAt();
+        boolean cuts = mayCutStorage(view) && storageCutIn < victim.failedAt();
         return IntStream.rangeClosed(last + 1, view.policy().lastLevelOf(victim.name()))
                 .filter(next -> cuts || !view.policy().leavesRunning(victim.name(), next)).findFirst();
     }

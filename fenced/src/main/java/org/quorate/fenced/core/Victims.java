@@ -116,11 +116,13 @@ final class Victims {
     private void take(DomainView view, Victim victim, Reason why, Reason delayed, Race race, Moment now,
             List<FenceEffect> todo) {
         var policy = view.policy();
-        var wait = heardNodes.waitFor(view, victim.id(), now).or(() -> coldStart.waitFor(view, victim.name(), now));
+        boolean known = confirmed.saidOn(policy, victim.name());
+        var wait = heardNodes.waitFor(view, victim.id(), now)
+                .or(() -> coldStart.waitFor(view, victim.name(), known, now));
         boolean stranger = wait.isPresent();
         var turn = view.isRace() && !stranger && why != Reason.EXPIRED
                 ? race.against(race.rivalFor(victim.id(), view.epoch()), policy) : Turn.FIRST;
-        var progress = new VictimProgress(victim, why, delayed, turn, wait, now);
+        var progress = new VictimProgress(victim, why, delayed, turn, wait, known, now);
         if (silentMembers.wasOff(victim.id(), now) && !stranger) {
             progress.removedEarly();
         }
@@ -246,7 +248,7 @@ final class Victims {
             progress.helplessSaid = true;
             // cmand says whether it can wait for the victim's watchdog; it cannot in a takeover.
             if (view.policy().lastLevelOf(progress.victim.name()) > 0) {
-                if (!view.policy().watchdog() || !view.mayCutStorage()) {
+                if (!view.policy().watchdog() || !progress.mayCutStorage(view)) {
                     todo.add(new FenceEffect.LeftRunning(progress.victim.name()));
                 }
             } else if (!view.policy().watchdog() || view.epoch().takeover().underWay()) {

@@ -155,7 +155,8 @@ final class Scenario {
             var switching = new TreeMap<Integer, String>();
             IntStream.rangeClosed(listens ? 2 : 1, methods).forEach(level -> switching.put(level, plug(first, level)));
             nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, words.containsKey("suspends"),
-                    listens, switching, ids(words, "storage").stream().map(NodeId::number).toList()));
+                    listens, switching, ids(words, "storage").stream().map(NodeId::number).toList(),
+                    words.containsKey("follows_key"), words.containsKey("suspends")));
         }
         var written = words.getOrDefault("race_delay", "5000");
         return new FencePolicy(millis(words, "post_join_delay", "6000"), words.containsKey("spares_powered"),
@@ -181,7 +182,7 @@ final class Scenario {
             case "epoch" -> List.of(new FenceEvent.EpochInstalled(epoch(second, w[2], words(text))));
             case "policy" -> List.of(new FenceEvent.PolicyRead(policy(words(text))));
             case "all" -> epoch.groupMembers(DomainView.GROUP).stream().filter(id -> id.number() != self)
-                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0, true, List.of()))).toList();
+                    .map(id -> said(id, new Present(0, 0, List.of(), List.of(), 0, true, List.of(), true))).toList();
             case "own" -> {
                 if (w[2].equals("vanish")) {
                     ownWords.clear();
@@ -240,7 +241,8 @@ final class Scenario {
                             ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
                             : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
                     !words.containsKey("old"), ids(words, "disproved").stream()
-                            .map(id -> new FenceMessage.Disproved(name(id.toString()), PLUG)).toList());
+                            .map(id -> new FenceMessage.Disproved(name(id.toString()), PLUG)).toList(),
+                    !words.containsKey("prompt"));
             case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));
             case "confirmed" -> new Confirmed(id(w[3]), Long.parseLong(w[4]));
             case "claim" -> new FenceMessage.Claim(id(w[3]), 77);

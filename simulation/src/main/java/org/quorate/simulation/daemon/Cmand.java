@@ -69,6 +69,8 @@ public final class Cmand implements GroupMember.Listener {
     private long lastClient;
     /** The number of the epoch in force. */
     private long epoch;
+    /** How many members that epoch has. */
+    private int members;
     /** When the last write of records ends; they follow each other. */
     private Moment written = Moment.START;
 
@@ -134,6 +136,11 @@ public final class Cmand implements GroupMember.Listener {
 
     public SimulatedProcess process() {
         return process;
+    }
+
+    /** How many members the epoch in force has. */
+    public int memberCount() {
+        return members;
     }
 
     /** No write of the voting records ends during this time. */
@@ -356,6 +363,7 @@ public final class Cmand implements GroupMember.Listener {
         switch (event) {
             case CmanEvent.EpochInstalled(var installed) -> {
                 epoch = installed.number();
+                members = installed.members().size();
                 world.happened(new WorldEvent.EpochInstalled(node.machine().id(), installed));
             }
             case CmanEvent.NodeFenced fenced when fenced.how().equals("watchdog") ->

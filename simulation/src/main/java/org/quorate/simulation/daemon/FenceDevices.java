@@ -46,6 +46,8 @@ public final class FenceDevices {
     private final SortedMap<NodeId, SortedSet<NodeId>> cutOffFrom = new TreeMap<>();
     /** For each machine, its methods that say "off" whatever it does and cannot switch it; 1 is the first. */
     private final SortedMap<NodeId, List<Integer>> denying = new TreeMap<>();
+    /** For each machine, the method that has the wrong plug. */
+    private final SortedMap<NodeId, Integer> miswired = new TreeMap<>();
     /** The boot in which each machine was last suspended. It has that memory until it boots again. */
     private final SortedMap<NodeId, Integer> suspendedIn = new TreeMap<>();
     /** The virtual machines, each with the boot that its hypervisor holds saved; 0 for none. */
@@ -74,6 +76,11 @@ public final class FenceDevices {
     /** From now on, agents say that it worked and do nothing: what a cluster cannot survive. */
     public void lie() {
         lying = true;
+    }
+
+    /** From now on, this method of a machine switches a spare outlet, and reports success. */
+    public void miswire(NodeId node, int level) {
+        miswired.put(node, level);
     }
 
     /** From now on, power goes so much later than a question to the device would let expect. */
@@ -191,6 +198,8 @@ public final class FenceDevices {
             end(agent, by, NO_ANSWER, () -> result.accept(failure("the fence device does not answer")));
         } else if (denies(victim, order.level())) {
             end(agent, by, login.multipliedBy(2), () -> result.accept(failure("the fence device does not know it")));
+        } else if (miswired.getOrDefault(victim, 0) == order.level()) {
+            end(agent, by, login.multipliedBy(2), () -> result.accept(new Result(true, false, "agent succeeded")));
         } else if (order.ifOff() && world.machine(victim).isOn() && !isSaved(victim)) {
             end(agent, by, login, () -> result.accept(failure("the fence device says that it is on")));
         } else {
@@ -213,9 +222,7 @@ public final class FenceDevices {
         boolean cuts = !fails || chance.permille(300);
         boolean returns = chance.permille(900);
         var off = chance.between(OFF_LEAST, OFF_MOST);
-        var most = switchings.getOrDefault(order.victim(), Duration.ZERO);
-        var switching = most.isZero() || !target.isOn() ? Duration.ZERO
-                : chance.between(most.multipliedBy(3).dividedBy(4), most);
+        var switching = target.isOn() && !isSaved(target.id()) ? switching(target.id()) : Duration.ZERO;
         var cutRunning = new AtomicBoolean();
         int bootOfSender = by.machine().boots();
         Runnable cut = () -> {
@@ -229,11 +236,7 @@ public final class FenceDevices {
             }
         };
         if (cuts && !lying) {
-            agent.at(world.time().now().plus(orderAfter), switching.isZero() ? cut : () -> {
-                // Nothing takes the order back, so a node that rejoins meanwhile is not healthy yet.
-                world.happened(new WorldEvent.Disturbed(List.of(target.id()), world.time().now().plus(switching)));
-                world.time().after(switching, cut);
-            });
+            agent.at(world.time().now().plus(orderAfter), () -> obey(target, switching, cut));
         }
         agent.at(world.time().now().plus(orderAfter).plus(switching).plus(login), () -> {
             if (!fails && !lying && Switching.leavesMemory(savedIn.containsKey(target.id()), cutRunning.get())) {
@@ -243,6 +246,21 @@ public final class FenceDevices {
                         new Result(!fails, cutRunning.get(), fails ? "agent failed" : "agent succeeded")));
             }
         });
+    }
+
+    private Duration switching(NodeId node) {
+        var most = switchings.getOrDefault(node, Duration.ZERO);
+        return most.isZero() ? most : chance.between(most.multipliedBy(3).dividedBy(4), most);
+    }
+
+    private void obey(Machine target, Duration switching, Runnable cut) {
+        if (switching.isZero()) {
+            cut.run();
+            return;
+        }
+        // Nothing takes the order back, so a node that rejoins meanwhile is not healthy yet.
+        world.happened(new WorldEvent.Disturbed(List.of(target.id()), world.time().now().plus(switching)));
+        world.time().after(switching, cut);
     }
 
     /** Returns whether the machine ran. */
@@ -259,14 +277,16 @@ public final class FenceDevices {
     /** Runs "on" and then "off". The machine runs in between, and goes on if the agents end early. */
     private void discardMemory(SimulatedProcess agent, SimulatedProcess by, Machine target, Consumer<Result> result) {
         var login = login(target.id());
+        var switching = switching(target.id());
         agent.at(world.time().now().plus(login), () -> {
             restore(target.id());
             target.powerOn();
-            agent.at(world.time().now().plus(login.multipliedBy(2)).plus(late), () -> {
-                boolean ran = cutPower(target, by.machine(), by.machine().boots());
+            int bootOfSender = by.machine().boots();
+            agent.at(world.time().now().plus(login.multipliedBy(2)).plus(late), () -> obey(target, switching, () -> {
+                boolean ran = cutPower(target, by.machine(), bootOfSender);
                 end(agent, by, login, () -> result.accept(ran ? new Result(true, false, "agent succeeded")
                         : failure("it was off again by itself")));
-            });
+            }));
         });
     }
 

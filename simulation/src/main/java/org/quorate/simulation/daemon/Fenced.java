@@ -22,6 +22,7 @@ import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.fencing.Disproof;
 import org.quorate.fencing.HoldOff;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.simulation.world.Machine;
@@ -48,6 +49,7 @@ final class Fenced {
     private final Map<Long, NodeId> manual = new TreeMap<>();
     /** The machines that are held off, each with the boot that this node's agents ended. */
     private final Map<NodeName, Integer> held = new TreeMap<>();
+    private final OldCmands oldCmands;
     private Epoch epoch = Epoch.NONE;
     private long asks;
     private boolean leaving;
@@ -55,6 +57,7 @@ final class Fenced {
     Fenced(SimulatedNode node, SimulatedProcess process) {
         this.node = node;
         this.process = process;
+        oldCmands = new OldCmands(node);
         core = new FenceDomain(node.machine().id(), FencePolicy.of(node.config()));
         cman = node.cmand().orElseThrow().connectWatched(process, this::heard, () -> {
             node.say("fenced", "lost cmand");
@@ -92,7 +95,7 @@ final class Fenced {
         if (node.site().config().node(other.name()).isEmpty()) {
             return;
         }
-        node.config().node(other.name()).map(FencePolicy.Node::of).filter(one -> one.methods() > 0).ifPresent(one -> {
+        policyOf(other).filter(one -> one.methods() > 0).ifPresent(one -> {
             var began = node.now();
             ask(other, power -> {
                 on(new FenceEvent.MethodChecked(other, one.firstMethod(), power));
@@ -103,6 +106,10 @@ final class Fenced {
                 on(new FenceEvent.DevicesChecked(orders.values().stream().flatMap(List::stream).toList()));
             });
         });
+    }
+
+    private Optional<FencePolicy.Node> policyOf(NodeName other) {
+        return node.config().node(other.name()).map(one -> FencePolicy.Node.of(one, node.config()));
     }
 
     SimulatedProcess process() {
@@ -144,6 +151,7 @@ final class Fenced {
             case CmanEvent.EpochInstalled(var installed) -> {
                 var before = epoch.names();
                 epoch = installed;
+                oldCmands.follow(installed);
                 installed.names().forEach(held::remove);
                 on(new FenceEvent.EpochInstalled(installed));
                 installed.names().stream().filter(name -> !before.contains(name) && !name.equals(node.machine().name()))
@@ -188,6 +196,11 @@ final class Fenced {
             throw new AssertionError(node.machine() + " cuts off " + run.victim() + " without quorum");
         }
         FencingBegun.in(epoch).ifPresent(cman::tell);
+        var method = policyOf(run.victim()).map(one -> one.switching().get(run.level()));
+        if (method.filter(core.disprovedMethods(run.victim())::contains).isPresent()) {
+            process.at(node.now(), () -> on(new FenceEvent.MethodEnded(run.attempt(), false, "not run again")));
+            return;
+        }
         var target = node.site().machineOf(run.victim());
         // After a pause, the next queued event may stop the agent before it has run at all.
         process.at(node.now().plus(AGENT_START), () -> {
@@ -197,8 +210,6 @@ final class Fenced {
         });
         Optional<IntConsumer> hold = run.holdOff() == HoldOff.NO ? Optional.empty()
                 : Optional.of(boot -> held.put(run.victim(), boot));
-        var method = node.config().node(run.victim().name()).map(FencePolicy.Node::of)
-                .map(one -> one.switching().get(run.level()));
         var began = node.now();
         var order = new FenceDevices.Order(target, run.level(), devices(run), hold, run.ifOff());
         Consumer<FenceDevices.Result> ended = result -> {
@@ -209,7 +220,21 @@ final class Fenced {
         };
         agents.put(run.attempt(), cutsStorage(run.victim(), run.level())
                 ? node.site().reservations().remove(process, target, ended)
-                : node.site().fences().run(process, order, ended));
+                : node.site().fences().run(process, order, result -> witness(run.victim(), method, result, ended)));
+    }
+
+    /** A success fails after all if the victim's old cmand outlasts it. */
+    private void witness(NodeName victim, Optional<String> method, FenceDevices.Result result,
+            Consumer<FenceDevices.Result> ended) {
+        if (!result.success() || !oldCmands.answers(victim)) {
+            ended.accept(result);
+            return;
+        }
+        process.at(node.now().plus(Disproof.AFTER_SUCCESS), () -> {
+            boolean runs = oldCmands.answers(victim);
+            method.filter(_ -> runs).ifPresent(one -> on(new FenceEvent.MethodDisproved(victim, one)));
+            ended.accept(runs ? new FenceDevices.Result(false, false, "its cmand still answers") : result);
+        });
     }
 
     private boolean cutsStorage(NodeName victim, int level) {

@@ -26,7 +26,7 @@ public final class Reservations {
     public enum BrokenRule {
         /** The agent's success settles its victim at once, as if it had cut the power. */
         SUCCESS_RELEASES,
-        /** A node of a pair keeps its lease without its key. */
+        /** A node keeps its lease without its key. */
         LEASE_IGNORES_KEY
     }
 

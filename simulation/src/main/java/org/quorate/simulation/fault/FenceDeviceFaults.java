@@ -1,6 +1,8 @@
 package org.quorate.simulation.fault;
 
 import java.time.Duration;
+import org.quorate.api.cman.NodeId;
+import org.quorate.simulation.daemon.SimulatedNode;
 
 /** Faults that put fence devices to the test: a wrong or misleading "off", and a race for them. */
 public final class FenceDeviceFaults {
@@ -22,8 +24,7 @@ public final class FenceDeviceFaults {
         return new Fault("split of the pair", Duration.ofSeconds(35), scene -> {
             var links = scene.site().links();
             var one = scene.node().machine().id();
-            var other = scene.site().nodes().stream().map(node -> node.machine().id()).filter(id -> !id.equals(one))
-                    .findFirst().orElseThrow();
+            var other = peerOf(one, scene);
             boolean both = scene.chance().permille(750);
             var lasting = scene.chance().between(Duration.ofSeconds(5), Duration.ofSeconds(90));
             scene.say("node " + one + (both ? " and node " + other + " lose each other" : " is not heard") + " for "
@@ -37,6 +38,40 @@ public final class FenceDeviceFaults {
                 links.mend(other, one);
             });
         });
+    }
+
+    /**
+     * A hypervisor saves one node of a quiet pair, which does not find its peer when it is resumed. Only the fencing
+     * resumes it.
+     */
+    public static Fault suspensionsOfPair() {
+        return new Fault("suspension in a pair", Duration.ofSeconds(35), scene -> {
+            if (!scene.site().nodes().stream().allMatch(FenceDeviceFaults::isMemberOfPair)) {
+                return;
+            }
+            var links = scene.site().links();
+            var one = scene.node().machine().id();
+            var other = peerOf(one, scene);
+            scene.say("node " + one + " is saved, and loses its link");
+            scene.site().fences().save(one);
+            links.cut(one, other);
+            links.cut(other, one);
+            scene.undoAfter(Duration.ofSeconds(90), () -> {
+                links.mend(one, other);
+                links.mend(other, one);
+                scene.site().fences().restore(one);
+            });
+        });
+    }
+
+    private static boolean isMemberOfPair(SimulatedNode node) {
+        return node.isComplete() && !node.machine().isPaused()
+                && node.cmand().filter(cmand -> cmand.memberCount() == 2).isPresent();
+    }
+
+    private static NodeId peerOf(NodeId one, FaultContext scene) {
+        return scene.site().nodes().stream().map(node -> node.machine().id()).filter(id -> !id.equals(one))
+                .findFirst().orElseThrow();
     }
 
     /**

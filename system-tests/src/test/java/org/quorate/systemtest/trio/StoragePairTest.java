@@ -3,18 +3,14 @@ package org.quorate.systemtest.trio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Links;
-import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.BladeWatchdog;
-import org.quorate.systemtest.kit.Build;
 import org.quorate.systemtest.kit.Violations;
 
 /** A pair as {@code quorate setup -a fence_scsi} writes it. The logs are in {@code target/storage-pair}. */
@@ -22,31 +18,6 @@ import org.quorate.systemtest.kit.Violations;
 @Tag("nightly")
 @Tag("part-trio")
 class StoragePairTest {
-    /** Keeps the keys as files that all blades share. Like a disk, it obeys only a node that has its own key. */
-    private static final String AGENT = """
-            #!/bin/sh
-            input=action=metadata
-            [ $# != 0 ] || input=$(cat)
-            told() { echo "$input" | sed -n "s/^$1=//p" | tail -n 1; }
-            key=/srv/shared/key.$(told key)
-            case $(told action) in
-                metadata) echo '<resource-agent><parameters><parameter name="action"><content default="off"/>\
-            </parameter><parameter name="key"/></parameters><actions><action name="status"/><action name="off"/>\
-            <action name="on" on_target="1"/></actions></resource-agent>' ;;
-                on) touch "$key" && echo "$key" > /run/own-key ;;
-                status) [ -e "$key" ] || { echo 'Status: OFF'; exit 2; } ;;
-                *) [ -e "$(cat /run/own-key)" ] && rm -f "$key" ;;
-            esac
-            """;
-    private static final String SERVICES = """
-            <service name="web" domain="first"><script name="web" file="/etc/init.d/worker-web"/></service>
-            <service name="db" domain="second"><script name="db" file="/etc/init.d/worker-db"/></service>
-            <failoverdomains>
-              <failoverdomain name="first"><failoverdomainnode name="amcluster1"/></failoverdomain>
-              <failoverdomain name="second"><failoverdomainnode name="amcluster2"/></failoverdomain>
-            </failoverdomains>
-            """;
-
     @Test
     void aBrokenLinkLeavesEachServiceWithOneOwner(@TempDir Path folder) throws IOException {
         BladeWatchdog.require();
@@ -118,16 +89,6 @@ class StoragePairTest {
     }
 
     private static void prepare(Path disk) throws IOException {
-        BladeWatchdog.addTo(disk);
-        Files.setPosixFilePermissions(Files.writeString(disk.resolve("usr/sbin/fence_scsi"), AGENT),
-                PosixFilePermissions.fromString("rwxr-xr-x"));
-        String conf = Output.of(Duration.ofSeconds(60), List.of(Build.TREE + "/usr/sbin/quorate", "setup", "--print",
-                "trio", "amcluster1", "amcluster2", "-a", "fence_scsi")).text();
-        assertThat(conf).contains("/dev/watchdog");
-        Files.writeString(disk.resolve("etc/cluster/cluster.conf"), conf.replace("/dev/watchdog", "/run/watchdog")
-                .replace("<failoverdomains/>", SERVICES));
-        var start = disk.resolve("etc/init.d/cluster.sh");
-        Files.writeString(start, Files.readString(start)
-                .replace("virsh serve", ": > /run/watchdog; blade-watchdog /run/watchdog ipmi_watchdog"));
+        StorageSite.prepare(disk, 2);
     }
 }

@@ -129,6 +129,22 @@ public record Agreement(Admission admission, Survivors survivors, Tally tally, L
                 nodes.stream().map(NodeName::name).toList()));
     }
 
+    /** Whether this is the takeover of booted nodes that have a majority of both their records and cluster.conf. */
+    public boolean isStartOfMajority() {
+        if (takeover.kind() != Takeover.Kind.STARTUP) {
+            return false;
+        }
+        var partition = new Partition(nodes());
+        return partition.hasMajority() && partition.isMajorityOfFile();
+    }
+
+    /** Whether these records, or a takeover of the members, have had this node as a victim until now. */
+    public boolean hadVictim(NodeName node) {
+        return Stream.concat(history.all().flatMap(one -> one.victims().stream()),
+                        nodes().stream().flatMap(member -> member.voting().takeover().victims().stream()))
+                .anyMatch(victim -> victim.name().equals(node));
+    }
+
     /** The nodes that an override would switch off. */
     public List<NodeName> overrideFences() {
         return quorate() ? List.of() : Takeovers.others(new Partition(nodes())).stream().map(Holder::name).toList();

@@ -1,6 +1,8 @@
 package org.quorate.cman.core.message;
 
+import java.util.Collection;
 import java.util.List;
+import org.quorate.api.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**
@@ -25,6 +27,12 @@ public record VoteSettings(List<ConfiguredNode> nodes, int disk, int own, int ex
     /** Whether a majority of the records may go on although all its members have restarted. */
     public boolean startsCold() {
         return cleanStart || reliesOnWatchdog;
+    }
+
+    /** Whether these nodes have more than half of all votes, with those of the disk if it is with them. */
+    public boolean isMajority(Collection<NodeName> present, boolean withDisk) {
+        int votes = nodes.stream().filter(node -> present.contains(node.name())).mapToInt(ConfiguredNode::votes).sum();
+        return 2 * (votes + (withDisk ? disk : 0)) > sum();
     }
 
     /** The votes of all nodes and the disk. */

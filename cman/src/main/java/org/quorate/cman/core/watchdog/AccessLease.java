@@ -4,17 +4,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.api.cman.NodeName;
+import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.time.Moment;
 
 /**
- * The confirmations that a node of a pair gets from its disks, in place of those of a silent peer. The disks confirm
- * it while they have its key, so the peer ends this lease by fencing it.
+ * The confirmations that a node gets from its disks. They confirm it while they have its key, so another node ends this
+ * lease by fencing it. A node of a pair takes them in place of those of a silent peer. A node that has taken over with
+ * a minority needs them besides the votes, because the absent nodes may boot and fence it.
  *
- * <p>The peer may also have removed the key just before the two met again. So the key is in doubt after each change of
- * the members, until the disks have confirmed it.
+ * <p>The key may also have been removed just before this node met the others again. So it is in doubt after the return
+ * of this node as a victim, and in a pair after each change of the members, until the disks have confirmed it.
  */
 public final class AccessLease {
     /** Questions in one lease. The first is asked when the peer has been silent for one such part. */
@@ -27,8 +29,10 @@ public final class AccessLease {
     private boolean asking;
     /** When the latest question was asked that the disks have confirmed; never later than {@link #asked}. */
     private Optional<Moment> confirmed = Optional.empty();
-    /** When the members last changed; empty if they have not, or the disks did not decide then. */
+    /** When the latest doubt about the key arose; empty if none has. */
     private Optional<Moment> changed = Optional.empty();
+    /** Whether this node has been in a takeover since the members of its record were a majority of cluster.conf. */
+    private boolean tookOver;
     /** Whether the latest question was asked to settle a doubt. */
     private boolean askedInDoubt;
 
@@ -43,8 +47,31 @@ public final class AccessLease {
         return me.settings().storage().decidesRace() && !record.votes().isMajority(others, true);
     }
 
-    void membersChanged(Moment now) {
-        changed = Optional.of(now).filter(_ -> me.settings().storage().decidesRace());
+    void epochInstalled(Agreement agreement, Moment now) {
+        var epoch = me.epoch();
+        boolean doubt = me.settings().storage().decidesRace() ? !epoch.joined().isEmpty() || !epoch.left().isEmpty()
+                : !me.settings().storage().own().isEmpty() && agreement.hadVictim(me.self().name());
+        changed = doubt ? Optional.of(now) : changed;
+        tookOver = epoch.takeover().underWay()
+                || tookOver && (agreement.record().isEmpty() || !isMajorityOfFile(epoch.names(), false));
+    }
+
+    /**
+     * Whether the confirmations of these nodes need that of the disks besides. All other nodes may be starting a
+     * cluster unless one of them is among these, and they would not know of a takeover.
+     */
+    boolean isNeededBeside(List<NodeName> confirming, boolean withDisk) {
+        return guardsTakeover() && !isMajorityOfFile(confirming, withDisk);
+    }
+
+    /** Whether the installed record may stem from a takeover of which absent nodes have not heard. */
+    boolean guardsTakeover() {
+        return me.settings().storage().followKey().contains(me.self().name()) && me.voting().installed()
+                .filter(record -> tookOver || !record.notes().excluded().isEmpty()).isPresent();
+    }
+
+    private boolean isMajorityOfFile(List<NodeName> nodes, boolean withDisk) {
+        return me.settings().forVoting().isMajority(nodes, withDisk);
     }
 
     /**
@@ -52,7 +79,7 @@ public final class AccessLease {
      * to end, so only a later question counts.
      */
     boolean isInDoubt(Duration lease) {
-        return me.groups().stateful()
+        return me.groups().stateful() && !me.settings().storage().own().isEmpty()
                 && changed.filter(last -> !isConfirmedAfter(last.plus(lease.dividedBy(QUESTIONS)))).isPresent();
     }
 

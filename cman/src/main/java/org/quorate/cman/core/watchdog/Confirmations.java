@@ -38,7 +38,7 @@ public final class Confirmations {
     private Optional<Moment> receivedFromDisk = Optional.empty();
     /** When this node last confirmed each other one. */
     private final TreeMap<NodeName, Moment> given = new TreeMap<>();
-    /** The peer whose storage this node has cut off in a race; empty once it is no victim of that race. */
+    /** The peer whose storage this node has cut off in a takeover; empty once it is no victim of that. */
     private Optional<NodeName> withheldFrom = Optional.empty();
     /** The first event of this cmand. An earlier cmand of this node may have confirmed anybody until then. */
     private Optional<Moment> started = Optional.empty();
@@ -92,7 +92,7 @@ public final class Confirmations {
         }
     }
 
-    /** Confirms this peer no more, or all again. A race stores no record that would end the loser's lease. */
+    /** Confirms this peer no more, or all again. A takeover stores no record that would end that peer's lease. */
     void withholdFrom(Optional<NodeName> peer) {
         withheldFrom = peer;
     }
@@ -129,7 +129,7 @@ public final class Confirmations {
         return holdLease(lease, access.holds(lease, now), now);
     }
 
-    /** The same without the disks of a pair. */
+    /** The same without the shared disks. */
     boolean holdByVotes(Duration lease, Moment now) {
         return holdLease(lease, false, now);
     }
@@ -144,9 +144,10 @@ public final class Confirmations {
         boolean relayed = receivedFromDisk.filter(asked -> now.isBefore(asked.plus(lease))).isPresent();
         boolean withDisk = relayed || disk.confirms(question(installed.get(), now), now);
         boolean young = storingSince.filter(begun -> now.isBefore(begun.plus(lease))).isPresent();
-        return Stream.concat(installed.stream(), young ? Stream.empty() : me.voting().history().all())
-                .allMatch(record -> record.votes().isMajority(nodes, withDisk)
-                        || withAccess && access.countsFor(record));
+        return (withAccess || !access.isNeededBeside(nodes, withDisk))
+                && Stream.concat(installed.stream(), young ? Stream.empty() : me.voting().history().all())
+                        .allMatch(record -> record.votes().isMajority(nodes, withDisk)
+                                || withAccess && access.countsFor(record));
     }
 
     /** The times for the victims of a record that this node has stored, and so confirms no more. */

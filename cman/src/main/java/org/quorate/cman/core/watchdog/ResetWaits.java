@@ -24,6 +24,7 @@ import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.config.WatchdogConfig;
 import org.quorate.time.Moment;
 
 /**
@@ -36,9 +37,9 @@ public final class ResetWaits {
     private final AccessLease access;
     /** For each node, the latest epoch in which a successful storage fencing began. It covers no later failure. */
     private final SortedMap<NodeId, Long> cutThrough = new TreeMap<>();
-    /** The promise of the peer in the present epoch, if that is a race which the disks decide; otherwise NONE. */
+    /** The promise of the only victim of the present epoch, if that is a takeover which the disks decide; else NONE. */
     private SelfFencing rival = SelfFencing.NONE;
-    /** When this node cut that peer off; empty until it has done so for the present failure. */
+    /** When this node cut that victim off; empty until it has done so for the present failure. */
     private Optional<Moment> wonAt = Optional.empty();
     /** The end of the wait for each victim of {@link #last} that has made a promise. */
     private final Map<Holder, Moment> ends = new LinkedHashMap<>();
@@ -59,7 +60,7 @@ public final class ResetWaits {
      * @param quiet what all members said when they had stored its record; empty if that had formed before
      */
     public List<MembershipEffect> epochInstalled(Agreement agreement, Map<Peer, QuietTimes> quiet, Moment now) {
-        followRace(agreement);
+        followTakeover(agreement);
         if (agreement.record().isEmpty()) {
             return List.of();
         }
@@ -85,10 +86,8 @@ public final class ResetWaits {
         return effects;
     }
 
-    private void followRace(Agreement agreement) {
-        boolean decided = agreement.takeover().kind() == Takeover.Kind.RACE && me.victims().size() == 1
-                && me.settings().storage().decidesRace();
-        rival = decided ? agreement.history().watchdogOf(me.victims().getFirst().name()) : SelfFencing.NONE;
+    private void followTakeover(Agreement agreement) {
+        rival = me.victims().size() == 1 ? promiseOf(me.victims().getFirst().name(), agreement) : SelfFencing.NONE;
         if (!rival.isPromised() || !isCutOff(me.victims().getFirst().id())) {
             wonAt = Optional.empty();
             confirmations.withholdFrom(Optional.empty());
@@ -96,7 +95,28 @@ public final class ResetWaits {
         }
     }
 
-    /** Takes note of a storage fencing. In a race it ends the peer's lease, so the wait begins now. */
+    /** What the only victim of a takeover has promised to do once its key is gone. */
+    private SelfFencing promiseOf(NodeName victim, Agreement agreement) {
+        if (agreement.takeover().kind() == Takeover.Kind.RACE && me.settings().storage().decidesRace()) {
+            return agreement.history().watchdogOf(victim);
+        }
+        if (!me.settings().storage().followKey().contains(victim) || !agreement.isStartOfMajority()) {
+            return SelfFencing.NONE;
+        }
+        // It may have restarted and taken over since these records, with terms that they do not have.
+        var config = me.settings().watchdog().orElseThrow();
+        var longest = new SelfFencing(config.lease().toMillis(),
+                Math.max(config.timeout().toMillis(), WatchdogConfig.LONGEST_ROUNDED.toMillis()));
+        boolean recorded = agreement.history().all().flatMap(VotingRecord::holders)
+                .anyMatch(holder -> holder.name().equals(victim));
+        return recorded ? longest.weaker(agreement.history().watchdogOf(victim)) : longest;
+    }
+
+    private boolean isRace() {
+        return me.epoch().takeover().kind() == Takeover.Kind.RACE;
+    }
+
+    /** Takes note of a storage fencing. In a takeover it ends the victim's lease, so the wait begins now. */
     public List<MembershipEffect> cutOff(NodeId node, long through, Moment now) {
         cutThrough.merge(node, through, Math::max);
         if (!rival.isPromised() || wonAt.isPresent() || !isCutOff(me.victims().getFirst().id())) {
@@ -105,8 +125,8 @@ public final class ResetWaits {
         var peer = me.victims().getFirst().name();
         wonAt = Optional.of(now);
         confirmations.withholdFrom(Optional.of(peer));
-        me.voting().hasCutRival(true);
-        return List.of(new MembershipEffect.WakeAt(endOfRace().orElseThrow(), new MembershipEvent.ResetDue()),
+        me.voting().hasCutRival(isRace());
+        return List.of(new MembershipEffect.WakeAt(endOfTakeover().orElseThrow(), new MembershipEvent.ResetDue()),
                 new MembershipEffect.Warn("waiting " + seconds(rival.afterConfirmation()) + " s for the watchdog of "
                         + peer));
     }
@@ -116,7 +136,7 @@ public final class ResetWaits {
                 && victim.failedAt() <= cutThrough.getOrDefault(node, 0L));
     }
 
-    private Optional<Moment> endOfRace() {
+    private Optional<Moment> endOfTakeover() {
         return wonAt.map(won -> won.plus(rival.afterConfirmation()));
     }
 
@@ -146,10 +166,11 @@ public final class ResetWaits {
                 .allMatch(name -> name.equals(victim.name()) || present.contains(name));
     }
 
-    /** Reports the victims whose wait is over. No takeover but a race can wait: the absent nodes may be a majority. */
+    /** Reports the victims whose wait is over. A takeover can wait only for a victim whose lease the disks end. */
     public void settle(Moment now) {
         // Of two nodes that have cut each other off, at most one still had its disks after its own success.
-        if (endOfRace().filter(end -> !now.isBefore(end)).isPresent() && access.isConfirmedAfter(wonAt.get())) {
+        if (endOfTakeover().filter(end -> !now.isBefore(end)).isPresent()
+                && (!isRace() || access.isConfirmedAfter(wonAt.orElseThrow()))) {
             report(me.victims().getFirst().id(), now);
         }
         if (ends.isEmpty() || !me.hasRecord()) {
@@ -180,7 +201,7 @@ public final class ResetWaits {
                 ends.entrySet().stream()
                         .filter(end -> me.hasRecord() && (now.isBefore(end.getValue()) || !awaitsCut(end.getKey())))
                         .map(end -> describe(end.getKey().name(), end.getValue(), now)),
-                endOfRace().filter(now::isBefore).map(end -> describe(me.victims().getFirst().name(), end, now))
+                endOfTakeover().filter(now::isBefore).map(end -> describe(me.victims().getFirst().name(), end, now))
                         .stream()).toList();
     }
 

@@ -104,7 +104,7 @@ public final class WatchdogGuard {
     }
 
     private Duration lease() {
-        return Duration.ofMillis(terms.leaseMillis());
+        return terms.isPromised() ? Duration.ofMillis(terms.leaseMillis()) : me.settings().silence();
     }
 
     private void adoptSettings(List<MembershipEffect> effects) {
@@ -196,21 +196,27 @@ public final class WatchdogGuard {
         return effects;
     }
 
-    /** The disks only extend a lease. After a gap, the peer may have won the race, whatever they say later. */
-    private List<MembershipEffect> askDisks(Moment now) {
-        boolean needed = me.settings().storage().decidesRace() && isLeased(now)
-                && (access.isInDoubt(lease())
-                        || !confirmations.holdByVotes(lease().dividedBy(AccessLease.QUESTIONS), now));
+    /**
+     * Asks for this node's key if that is due, which it can be without a watchdog too. In a pair the disks only extend
+     * a lease: after a gap, the peer may have won the race, whatever they say later.
+     */
+    public List<MembershipEffect> askDisks(Moment now) {
+        boolean pair = me.settings().storage().decidesRace();
+        if (pair && !isLeased(now)) {
+            return List.of();
+        }
+        boolean needed = access.isInDoubt(lease()) || (pair || terms.isPromised() && access.guardsTakeover())
+                && !confirmations.holdByVotes(lease().dividedBy(AccessLease.QUESTIONS), now);
         return needed ? access.renew(lease(), now) : List.of();
     }
 
-    /** The loser of a race ends cmand, since only a new start unfences the node. */
+    /** A node without its key ends cmand, since only a new start unfences it. */
     public List<MembershipEffect> accessTold(MembershipEvent.Access told, Moment now) {
         access.answered(told == MembershipEvent.Access.KEPT);
-        boolean lost = told == MembershipEvent.Access.LOST && terms.isPromised()
-                && (access.wasAskedInDoubt() || !confirmations.holdByVotes(lease(), now));
+        boolean lost = told == MembershipEvent.Access.LOST
+                && (access.wasAskedInDoubt() || terms.isPromised() && !confirmations.holdByVotes(lease(), now));
         return lost ? List.of(new MembershipEffect.Die(Ground.REMOVED,
-                "this node was apart from its peer, and the shared disks no longer have its key")) : List.of();
+                "this node was apart from the others, and the shared disks no longer have its key")) : List.of();
     }
 
     private List<MembershipEffect> renew(Moment now) {
@@ -218,9 +224,7 @@ public final class WatchdogGuard {
     }
 
     public List<MembershipEffect> epochInstalled(Agreement agreement, Moment now) {
-        if (!me.epoch().joined().isEmpty() || !me.epoch().left().isEmpty()) {
-            access.membersChanged(now);
-        }
+        access.epochInstalled(agreement, now);
         boolean decides = agreement.record().isPresent();
         bound &= !decides || promised.isPromised() || agreement.nodes().stream().anyMatch(node ->
                 node.peer().equals(me.self().peer()) && node.voting().watchdog().isPromised());

@@ -21,9 +21,10 @@ public sealed interface FenceMessage {
      * @param switching  whether that includes the time of switching; releases before 0.6.0 tell only that of asking
      * @param disproved  the methods that nobody may run again, as far as the sender knows; releases before 0.7.0
      *                   neither send nor heed it
+     * @param defersRace whether the sender begins a race late where fencing may have resumed it; release 0.6.0 does not
      */
     record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,
-            boolean switching, List<Disproved> disproved) implements FenceMessage {
+            boolean switching, List<Disproved> disproved, boolean defersRace) implements FenceMessage {
         public Present {
             operations = operations == null ? List.of() : List.copyOf(operations);
             history = history == null ? List.of() : List.copyOf(history);

@@ -74,16 +74,19 @@ public record FencePolicy(
      * @param listensFirst     whether that method switches nothing, as fence_kdump
      * @param switching        the fingerprint of each method that switches the node, by its number from 1
      * @param storage          the numbers of the methods that leave the node running
+     * @param followsKey       whether its watchdog {@linkplain WatchdogConfig#followsKeyOf follows its key}
+     * @param resumable        whether one of its methods resumes it if it is suspended
      */
     public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended,
-            boolean listensFirst, SortedMap<Integer, String> switching, List<Integer> storage) {
+            boolean listensFirst, SortedMap<Integer, String> switching, List<Integer> storage,
+            boolean followsKey, boolean resumable) {
         public Node {
             storage = List.copyOf(storage);
             switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
         }
 
         /** As cluster.conf has it. */
-        public static Node of(NodeConfig node) {
+        public static Node of(NodeConfig node, ClusterConfig config) {
             var first = node.methods().stream().findFirst();
             var switching = new TreeMap<Integer, String>();
             var storage = new ArrayList<Integer>();
@@ -99,7 +102,9 @@ public record FencePolicy(
             return new Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size(),
                     first.map(FenceMethod::fingerprint).orElse(""),
                     first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff),
-                    first.filter(FenceMethod::onlyListens).isPresent(), switching, storage);
+                    first.filter(FenceMethod::onlyListens).isPresent(), switching, storage,
+                    WatchdogConfig.followsKeyOf(node, config), node.methods().stream()
+                            .flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff));
         }
     }
 
@@ -120,7 +125,7 @@ public record FencePolicy(
                 written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
                 config.cman().lastNodeStanding(), WatchdogConfig.of(config).isPresent(),
-                config.nodes().stream().map(Node::of).toList(), List.of());
+                config.nodes().stream().map(node -> Node.of(node, config)).toList(), List.of());
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */

@@ -23,6 +23,8 @@ public enum Reason {
     POST_FAIL("post_fail_delay"),
     /** A delay's reason: the other half goes first. */
     RACE_SECOND("it may be alive and has the first turn in the fence race"),
+    /** A delay's reason: this node may run only until its hypervisor has discarded its memory. */
+    RACE_RESUMED("it may have resumed this node in order to switch it off, and gets the time for that"),
     /** A delay's reason: the halves may know different numbers of services. */
     RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
     /** A delay's reason: the other half gets the time to give its order, in case its device errs. */

@@ -1,0 +1,56 @@
+package org.quorate.systemtest.trio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.demo.site.Links;
+import org.quorate.systemtest.kit.BladeWatchdog;
+import org.quorate.systemtest.kit.Polling;
+import org.quorate.systemtest.kit.Violations;
+
+/** Three nodes as {@code quorate setup -a fence_scsi} writes them. The logs are in {@code target/storage-trio}. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-trio")
+class StorageTrioTest {
+    private static final List<Integer> OTHERS = List.of(2, 3);
+
+    @Test
+    void aBootedMajorityEndsTheNodeThatWentOnAloneAndStarts(@TempDir Path folder) throws IOException {
+        BladeWatchdog.require();
+        try (var trio = Trio.boot(folder, disk -> StorageSite.prepare(disk, 3))) {
+            try {
+                goOnAlone(trio);
+                trio.blade(1).links(Links.NONE);
+                OTHERS.forEach(node -> trio.blade(node).powerOn());
+                trio.await("the majority waits", () -> trio.at(2, "quorate", "status").out().contains("waits"));
+                assertThat(trio.where("work:db")).containsExactly(1);
+
+                Polling.await("the majority runs db", Duration.ofMinutes(5), Duration.ofMillis(500))
+                        .until(() -> trio.where("work:db").contains(2));
+
+                Violations.assertNone(trio.counter().twice());
+                assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer have its key");
+            } finally {
+                trio.report(Path.of("target", "storage-trio"));
+            }
+        }
+    }
+
+    private static void goOnAlone(Trio trio) {
+        trio.settle();
+        trio.await("the keys are tested", () -> trio.at(2, "quorate", "check", "--now", "-t", "40").success());
+        OTHERS.forEach(node -> trio.blade(node).powerOff());
+        trio.await("the loss of quorum", () -> trio.at(1, "cman_tool", "status").out().contains("Activity blocked"));
+        trio.await("the override", () -> trio.at(1, "cman_tool", "expected", "-e", "1").success());
+        OTHERS.forEach(node -> trio.await("the confirmation",
+                () -> trio.at(1, "quorate", "fence", "confirm", "amcluster" + node, "--force").success()));
+        trio.await("the first node runs db", () -> trio.where("work:db").equals(List.of(1)));
+    }
+}
