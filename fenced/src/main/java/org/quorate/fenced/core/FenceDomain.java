@@ -259,6 +259,7 @@ public final class FenceDomain {
         } else {
             victims.releasedElsewhere(view, from, release, now, todo);
         }
+        victims.keyRemovalTried(view, release);
         if (release.success()) {
             manual.settled(release.node(), "agent", todo);
         }
