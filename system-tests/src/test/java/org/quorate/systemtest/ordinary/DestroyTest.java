@@ -2,6 +2,7 @@ package org.quorate.systemtest.ordinary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.demo.site.Blade;
@@ -32,7 +33,7 @@ class DestroyTest extends OneCluster {
         assertThat(exits(1, "quorate destroy ordinary --force")).contains("nothing was changed", "ssh");
         cluster.nodes().forEach(node -> node.run("sh", "-c", BladeSsh.START).text());
         exits(2, "quorate destroy other --force");
-        assertThat(exits(4, "quorate destroy ordinary")).contains("service:shop").containsOnlyOnce("for good");
+        assertThat(exits(4, "quorate destroy ordinary")).contains("service:shop").containsOnlyOnce("no longer exist");
         exits(0, "quorate pause node2");
         assertThat(exits(1, "quorate destroy ordinary --force")).contains("quorate resume node2");
         exits(0, "quorate resume node2");
@@ -49,10 +50,30 @@ class DestroyTest extends OneCluster {
             assertThat(node.run("sh", "-c", "pgrep -a java; ls -A /var/lib/cluster; ls /etc/cluster").out()).isEmpty();
             assertThat(Cluster.asNobody(node, "PATH=/usr/bin:/bin quorate status").out())
                     .startsWith("This machine has no cluster.");
+            assertThat(node.run("sh", "-c", "cd /var/backups/quorate-destroyed-* && stat -c %a . && find . -type f")
+                    .text()).startsWith("700").contains(CONF, "etc/cluster/authkey", "var/lib/cluster/cmand.votes");
         }
 
         aNewClusterKnowsNothingOfTheOld();
         norDoesOneWhoseFilesWereDeletedByHand();
+        theFilesOfAnOldTrialReachNoOtherCluster();
+    }
+
+    /** node1 gets the files of the first cluster back, while the other two run the third. */
+    private void theFilesOfAnOldTrialReachNoOtherCluster() {
+        exits(0, "quorate stop --force && cp -a /var/backups/quorate-destroyed-*/etc/cluster /etc");
+        assertThat(exits(1, "quorate destroy ordinary --force")).contains("node2: its key is not", "--skip-foreign");
+        exits(0, "sed -i 's/name=.ordinary./name=\"trial\"/' /" + CONF);
+        for (String command : List.of("destroy trial", "stop --all", "stop node2", "start --all")) {
+            assertThat(exits(1, "quorate " + command + " --force")).contains("node2: it belongs to the cluster");
+        }
+        assertThat(exits(4, "quorate start")).contains("may fence it");
+        assertThat(exits(1, "quorate open-firewall node2")).contains("node2: it belongs to the cluster");
+        assertThat(exits(3, "cd /tmp && quorate report")).contains("node2 is left out: it belongs to the cluster");
+        exits(0, "quorate destroy trial --skip-foreign --force && test ! -e /" + CONF);
+        for (Blade node : cluster.nodes().subList(1, 3)) {
+            assertThat(node.run("sh", "-c", "test -s /etc/cluster/authkey && clustat").text()).contains("Quorate");
+        }
     }
 
     /** The machines have not rebooted, and the new cluster.conf has a lower version than the old one had. */

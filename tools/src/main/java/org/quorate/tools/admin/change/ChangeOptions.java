@@ -63,8 +63,8 @@ public final class ChangeOptions {
     /** For the steps that run on other nodes. */
     public NodeSteps steps() throws WrongInput {
         var usual = Duration.ofSeconds(NodeSteps.USUAL_SECONDS);
-        return new NodeSteps(timeout.isEmpty() ? usual : Collections.max(List.of(usual, settleWait().limit())),
-                progress());
+        return NodeSteps.inCluster(Paths.ofSystem(),
+                timeout.isEmpty() ? usual : Collections.max(List.of(usual, settleWait().limit())), progress());
     }
 
     /** Whether the user wants to wait for the services. */

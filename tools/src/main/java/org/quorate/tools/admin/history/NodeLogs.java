@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
-import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.remote.NodeSteps;
 
 /**
  * The logs of some nodes, fetched by ssh.
@@ -23,14 +24,14 @@ record NodeLogs(MergedLogs merged, List<String> notes, boolean complete) {
         var nodes = List.copyOf(untilMs.keySet());
         long began = System.currentTimeMillis();
         // Without the option, release 0.5.0 leaves out the lines that it takes for routine.
-        var results = nodes.isEmpty() ? List.<NodeShell.Result>of() : NodeShell.inParallel(nodes,
-                node -> new NodeShell(node).run("quorate probe-history --verbose " + sinceMs, "", LIMIT));
+        var results = NodeSteps.inCluster(Paths.ofSystem(), LIMIT)
+                .runOn(nodes, "quorate probe-history --verbose " + sinceMs, "");
         long ended = System.currentTimeMillis();
         var entries = new TreeMap<String, List<LogEntry>>();
         var notes = new ArrayList<String>();
         for (int at = 0; at < nodes.size(); at++) {
             String node = nodes.get(at);
-            var result = results.get(at);
+            var result = results.get(at).getValue();
             if (result.success()) {
                 entries.put(node, result.out().lines().flatMap(line -> LogEntry.ofSent(line).stream())
                         .filter(entry -> entry.atMs() < untilMs.get(node)).toList());

@@ -74,6 +74,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         @Override
         PlannedChange plan(Paths paths, Targets targets, ChangeOptions options) throws IOException {
             var nodes = targets.nodes();
+            nodes.requireNoForeign("A cluster that starts without it may fence it");
             var status = statusOf(paths);
             var idle = nodes.reached().stream().filter(node -> !nodes.managing().contains(node)).toList();
             var missed = new TreeMap<>(nodes.unreached());
@@ -107,7 +108,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         @Override
         void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
                 throws IOException {
-            var steps = new NodeSteps(Duration.ofSeconds(NodeSteps.USUAL_SECONDS), progress);
+            var steps = NodeSteps.inCluster(paths, Duration.ofSeconds(NodeSteps.USUAL_SECONDS), progress);
             if (!NodeStates.of(here, steps).managing().isEmpty()) {
                 return;
             }
@@ -132,6 +133,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         PlannedChange plan(Paths paths, Targets targets, ChangeOptions options) throws IOException {
             var status = statusOf(paths);
             var nodes = targets.nodes();
+            nodes.requireNoForeign("To stop the other nodes, name them");
             for (var unreached : nodes.unreached().entrySet()) {
                 if (status.has(unreached.getKey()) || !status.member()) {
                     throw new IOException(unreached.getValue() + ", or name the other nodes");
@@ -157,7 +159,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                     .map(one -> ServiceName.parse(one.name())).toList();
             var reporter = staying.filter(_ -> targets.includeSelf() && options.waits() && !moving.isEmpty());
             var settle = options.settleWait();
-            var steps = new NodeSteps(STOP_LIMIT, options.progress());
+            var steps = NodeSteps.inCluster(paths, STOP_LIMIT, options.progress());
             return new PlannedChange(effect, !nodes.members().isEmpty(),
                     status.servicesKnown() && !targets.includeSelf(), progress -> {
                         steps.beginChanging();
@@ -180,7 +182,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
         @Override
         void takeOwnPart(Paths paths, int phase, List<String> here, List<String> nodes, PrintWriter progress)
                 throws IOException {
-            var steps = new NodeSteps(STOP_LIMIT, progress);
+            var steps = NodeSteps.inCluster(paths, STOP_LIMIT, progress);
             steps.beginChanging();
             if (phase == 1) {
                 // The order fails if that of another node came first, which does no harm.
@@ -214,7 +216,12 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
     }
 
     /** The nodes that are meant. */
-    record Targets(ClusterConfig config, boolean all, boolean includeSelf, List<String> names, NodeStates nodes) {}
+    record Targets(ClusterConfig config, boolean all, boolean includeSelf, List<String> names, NodeStates nodes) {
+        Targets withoutForeign() {
+            return new Targets(config, all, includeSelf,
+                    names.stream().filter(node -> !nodes.foreign().contains(node)).toList(), nodes.withoutForeign());
+        }
+    }
 
     private DaemonsCommand() {}
 

@@ -1,6 +1,9 @@
 package org.quorate.tools.admin.node;
 
 import java.io.IOException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,6 +17,7 @@ import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate destroy}: {@code quorate stop --all}, after which every node loses the cluster's files. */
@@ -24,6 +28,9 @@ public final class DestroyCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "NAME", description = "The cluster's name, as a guard against the wrong terminal.")
     private String name;
+
+    @Option(names = "--skip-foreign", description = "Leave out the machines that belong to another cluster by now.")
+    private boolean skipsForeign;
 
     /** For picocli. */
     public DestroyCommand() {}
@@ -39,6 +46,14 @@ public final class DestroyCommand implements Callable<Integer> {
             throw new WrongInput("this machine's cluster is not " + Problem.quoted(name)
                     + "; 'quorate status' names it");
         }
+        if (skipsForeign) {
+            targets = targets.withoutForeign();
+        }
+        targets.nodes().requireNoForeign("To destroy " + name + " on its other machines only, add --skip-foreign");
+        return plan(paths, targets);
+    }
+
+    private PlannedChange plan(Paths paths, DaemonsCommand.Targets targets) throws IOException {
         var unreached = targets.nodes().unreached();
         if (!unreached.isEmpty()) {
             // With its old files, that node could later fence machines that have other work by then.
@@ -54,17 +69,19 @@ public final class DestroyCommand implements Callable<Integer> {
         }
         var stop = new DaemonsCommand.Stop().plan(paths, targets, options);
         var steps = options.steps();
+        String folder = "/var/backups/quorate-destroyed-"
+                + LocalDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
         var effect = new Effect(List.of("The cluster software stops on " + String.join(", ", targets.names()) + ".",
-                "Each node loses cluster.conf, the keys and the cluster's records. The services' data, the logs and"
-                        + " the packages stay."), stop.effect().services(), stop.effect().risks())
-                .risking("the cluster " + name + " would be gone for good");
+                "Each node moves cluster.conf, the keys and the cluster's records to /var/backups. The services' data,"
+                        + " the logs and the packages stay."), stop.effect().services(), stop.effect().risks())
+                .risking("the cluster " + name + " would no longer exist");
         return new PlannedChange(effect, true, false, progress -> {
             stop.action().run(progress);
             steps.beginChanging();
             // This node comes last, so that the command can be repeated here after a failure.
             for (String node : targets.names().stream()
                     .sorted(Comparator.comparing(one -> new NodeShell(one).isThisMachine())).toList()) {
-                new NodeDaemons(steps).forget(node);
+                new NodeDaemons(steps).setAside(node, folder);
             }
         });
     }

@@ -116,14 +116,17 @@ public final class NodeChanges {
     private PlannedChange retire(String node, ConfigChange change, List<Plan.Step> orders, List<String> joining)
             throws IOException {
         requireSettled(node);
-        var unreached = NodeSteps.failures(steps.runOn(List.of(node), "true", ""), NodeSteps::needsSsh);
+        var reached = steps.runOn(List.of(node), "true", "");
+        var unreached = NodeSteps.failures(reached, NodeSteps::needsSsh);
         if (!unreached.isEmpty() && status.has(node)) {
             throw new IOException(unreached.getFirst());
         }
         var effect = change.ofFile().and(effects.here(new NodePlan(status.has(node) ? List.of(node) : List.of(),
                 new Plan(change.next(), orders), joining, false)));
         effect = unreached.isEmpty() ? effect.noting(node + " stops, and loses the key and the cluster's records.")
-                : effect.risking(node + " cannot be reached, and must never boot with its old files");
+                : effect.risking(reached.getFirst().getValue().isForeign()
+                        ? unreached.getFirst() + ". That machine would be left as it is"
+                        : node + " cannot be reached, and must never boot with its old files");
         return PlannedChange.of(effect, progress -> {
             steps.beginChanging();
             if (unreached.isEmpty()) {

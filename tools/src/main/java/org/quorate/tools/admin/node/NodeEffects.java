@@ -37,6 +37,9 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
         var others = NodeStates.of(config.nodeNames().stream().filter(node -> !nodes.contains(node)).toList(), steps);
         if (!others.managing().isEmpty()) {
             return unforced(predictOn(others.managing().getFirst(), plan));
+        } else if (!others.foreign().isEmpty()) {
+            return Effect.NONE.risking(others.unreached().get(others.foreign().getFirst())
+                    + ". A cluster that starts without it may fence it");
         } else if (!others.unreached().isEmpty()) {
             return unforced(Preview.unknown("ssh does not reach " + String.join(", ", others.unreached().keySet())));
         }

@@ -91,8 +91,23 @@ public record NodeDaemons(NodeSteps steps) {
     private static final String FORGET = """
             set -e
             rm -rf /etc/cluster/cluster.conf /etc/cluster/authkey /etc/cluster/arbiter.key /var/lib/cluster/*
+            rm -f /etc/cluster/authkey-change /etc/cluster/cluster.conf-update /etc/cluster/cluster.conf-interrupted
             rm -f /etc/cluster/boot-guard* /run/cluster/rgmanager.state* /run/cluster/cluster.conf-joined
             sync -f /etc/cluster /var/lib
+            """;
+
+    /** Copies what {@link #FORGET} removes, except the copies of the programs. Only root can enter the folder. */
+    private static final String KEEP = """
+            set -e
+            kept=%s
+            mkdir -p "${kept%%/*}"
+            for file in /etc/cluster/cluster.conf* /etc/cluster/authkey* /etc/cluster/arbiter.key /var/lib/cluster/*; do
+                [ -e "$file" ] && [ "$file" != /var/lib/cluster/programs ] || continue
+                [ -d "$kept" ] || mkdir -m 700 "$kept"
+                mkdir -p "$kept${file%%/*}"
+                cp -aH "$file" "$kept$file"
+            done
+            sync -f "${kept%%/*}"
             """;
 
     /**
@@ -160,5 +175,11 @@ public record NodeDaemons(NodeSteps steps) {
     /** Makes sure that a stopped node never acts for the cluster again. */
     public void forget(String node) throws IOException {
         steps.change("Removing the key, cluster.conf and the cluster's records", List.of(node), FORGET, "");
+    }
+
+    /** The same for the last copies of a cluster's files, which are kept in a folder of that node. */
+    public void setAside(String node, String folder) throws IOException {
+        steps.change("Moving the key, cluster.conf and the cluster's records to " + folder, List.of(node),
+                KEEP.formatted(NodeShell.quoted(folder)) + FORGET, "");
     }
 }

@@ -21,16 +21,29 @@ public record NodeShell(String name) {
     static final String ENVIRONMENT = "export LC_ALL=C.UTF-8 PATH=/usr/sbin:/sbin:$PATH; umask 022\n";
 
     private static final int NO_ANSWER = 124;
+    /** No process exits with this. */
+    private static final int FOREIGN = 256;
 
     /** The exit status and output of a script. */
     public record Result(int status, String out, String err) {
+        /** The result on a machine of another cluster, where the script was not run. */
+        static Result foreign(String why) {
+            return new Result(FOREIGN, "", why);
+        }
+
         public boolean success() {
             return status == 0;
         }
 
+        /** Whether the machine belongs to another cluster. */
+        public boolean isForeign() {
+            return status == FOREIGN;
+        }
+
         /** The cause of a failure, in one line, with the remedy if ssh or sudo has refused. */
         public String reason() {
-            return complaint().orElseGet(() -> FailureCause.of(out).textOr("exit status " + status));
+            return isForeign() ? err
+                    : complaint().orElseGet(() -> FailureCause.of(out).textOr("exit status " + status));
         }
 
         /** The same if the standard error tells it. */

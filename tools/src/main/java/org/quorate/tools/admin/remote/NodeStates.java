@@ -1,5 +1,6 @@
 package org.quorate.tools.admin.remote;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,9 +16,10 @@ import org.quorate.health.ClusterStatus;
  * @param locking   those that have GFS2 or shared LVM in use; none if that is not known
  * @param frozen    those of them on which that waits for quorum or for a fencing
  * @param unreached the others, each with the reason
+ * @param foreign   those of the others whose machine belongs to another cluster
  */
 public record NodeStates(List<String> reached, List<String> members, List<String> managing, List<String> locking,
-        List<String> frozen, SortedMap<String, String> unreached) {
+        List<String> frozen, SortedMap<String, String> unreached, List<String> foreign) {
     private static final String PROBE = """
             ! cman_tool status >/dev/null 2>&1 || echo member
             ! [ -S /run/cluster/rgmanager.sock ] || echo managing
@@ -29,7 +31,7 @@ public record NodeStates(List<String> reached, List<String> members, List<String
     public static NodeStates of(List<String> nodes, ClusterStatus status) {
         return new NodeStates(nodes, nodes.stream().filter(status::has).toList(), status.nodes().stream()
                 .filter(ClusterStatus.Node::rgmanager).map(ClusterStatus.Node::name).filter(nodes::contains).toList(),
-                List.of(), List.of(), new TreeMap<>());
+                List.of(), List.of(), new TreeMap<>(), List.of());
     }
 
     /** Looks at these nodes. */
@@ -43,6 +45,21 @@ public record NodeStates(List<String> reached, List<String> members, List<String
                 .map(Map.Entry::getKey).toList();
         return new NodeStates(nodes.stream().filter(node -> !unreached.containsKey(node)).toList(),
                 saying.apply("member"), saying.apply("managing"), saying.apply("locking"), saying.apply("frozen"),
-                unreached);
+                unreached,
+                results.stream().filter(result -> result.getValue().isForeign()).map(Map.Entry::getKey).toList());
+    }
+
+    /** The states of the nodes that are still this cluster's. */
+    public NodeStates withoutForeign() {
+        var ours = new TreeMap<>(unreached);
+        foreign.forEach(ours::remove);
+        return new NodeStates(reached, members, managing, locking, frozen, ours, List.of());
+    }
+
+    /** Fails if a machine belongs to another cluster. No option overrides that. */
+    public void requireNoForeign(String remedy) throws IOException {
+        if (!foreign.isEmpty()) {
+            throw new IOException("nothing was changed. " + unreached.get(foreign.getFirst()) + ". " + remedy);
+        }
     }
 }

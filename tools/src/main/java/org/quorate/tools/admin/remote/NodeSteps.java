@@ -2,12 +2,18 @@ package org.quorate.tools.admin.remote;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.quorate.system.Paths;
 import org.quorate.tools.cli.WaitReporter;
 
 /** The steps of a task on several nodes. Each is printed before it runs, and the first that fails ends the task. */
@@ -19,13 +25,32 @@ public final class NodeSteps {
 
     private final Duration limit;
     private final PrintWriter out;
+    /** Empty if the machines need not be nodes yet. */
+    private final Optional<ClusterIdentity> cluster;
+    /** The machines that have passed the test for that cluster. */
+    private final Set<String> checked = ConcurrentHashMap.newKeySet();
     private String step = "";
     private boolean changing;
 
-    /** Each step may take {@code limit}. */
-    public NodeSteps(Duration limit, PrintWriter out) {
+    private NodeSteps(Duration limit, PrintWriter out, Optional<ClusterIdentity> cluster) {
         this.limit = limit;
         this.out = out;
+        this.cluster = cluster;
+    }
+
+    /** Steps for the cluster of this machine, which fail on a machine of another. Each may take {@code limit}. */
+    public static NodeSteps inCluster(Paths paths, Duration limit, PrintWriter out) {
+        return new NodeSteps(limit, out, ClusterIdentity.of(paths));
+    }
+
+    /** The same for a caller that prints no steps. */
+    public static NodeSteps inCluster(Paths paths, Duration limit) {
+        return inCluster(paths, limit, new PrintWriter(Writer.nullWriter()));
+    }
+
+    /** Steps for machines that need not be nodes. The caller looks at their files before it changes any. */
+    public static NodeSteps onAnyMachine(Duration limit, PrintWriter out) {
+        return new NodeSteps(limit, out, Optional.empty());
     }
 
     /** The checks are over. */
@@ -78,8 +103,34 @@ public final class NodeSteps {
     /** The same with each node's own script. */
     public List<Map.Entry<String, NodeShell.Result>> runOn(List<String> nodes, UnaryOperator<String> scripts,
             String input) {
-        var results = Relay.ofEnvironment().filter(_ -> !nodes.isEmpty())
-                .map(relay -> relay.run(nodes, scripts, input, limit)).orElseGet(() -> byShell(nodes, scripts, input));
+        var results = refusals(nodes);
+        reach(nodes.stream().filter(node -> !results.containsKey(node)).toList(), scripts, input)
+                .forEach(result -> results.put(result.getKey(), result.getValue()));
+        return nodes.stream().map(node -> Map.entry(node, results.get(node))).toList();
+    }
+
+    /** The results for those machines that belong to another cluster, or cannot say. */
+    private Map<String, NodeShell.Result> refusals(List<String> nodes) {
+        var refusals = new HashMap<String, NodeShell.Result>();
+        var unchecked = nodes.stream()
+                .filter(node -> cluster.isPresent() && !checked.contains(node) && !new NodeShell(node).isThisMachine())
+                .toList();
+        for (var probed : reach(unchecked, _ -> ClusterIdentity.PROBE, "")) {
+            var result = probed.getValue();
+            (result.success() ? cluster.orElseThrow().mismatch(result.out()).map(NodeShell.Result::foreign)
+                    : Optional.of(result)).ifPresentOrElse(refusal -> refusals.put(probed.getKey(), refusal),
+                            () -> checked.add(probed.getKey()));
+        }
+        return refusals;
+    }
+
+    private List<Map.Entry<String, NodeShell.Result>> reach(List<String> nodes, UnaryOperator<String> scripts,
+            String input) {
+        if (nodes.isEmpty()) {
+            return List.of();
+        }
+        var results = Relay.ofEnvironment().map(relay -> relay.run(nodes, scripts, input, limit))
+                .orElseGet(() -> byShell(nodes, scripts, input));
         return IntStream.range(0, nodes.size()).mapToObj(at -> Map.entry(nodes.get(at), results.get(at))).toList();
     }
 
@@ -97,14 +148,15 @@ public final class NodeSteps {
 
     /** The same steps with more time, for scripts whose parts have time limits of their own. */
     public NodeSteps longerBy(Duration more) {
-        return new NodeSteps(limit.plus(more), out);
+        return new NodeSteps(limit.plus(more), out, cluster);
     }
 
     /** A line for each node on which a script has failed. */
     public static List<String> failures(List<Map.Entry<String, NodeShell.Result>> all, UnaryOperator<String> remedy) {
         return all.stream().filter(result -> !result.getValue().success())
                 .map(result -> result.getKey() + ": " + result.getValue().reason()
-                        + (result.getValue().reason().contains("ssh: Could not resolve hostname")
+                        + (result.getValue().isForeign() ? ""
+                                : result.getValue().reason().contains("ssh: Could not resolve hostname")
                                 ? "; add the name to /etc/hosts on every node" : remedy.apply(result.getKey())))
                 .toList();
     }

@@ -20,6 +20,7 @@ import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.history.HistoryText;
 import org.quorate.tools.admin.remote.NodeShell;
+import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.tools.cli.ClockText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,9 +102,12 @@ public final class ReportCommand implements Callable<Integer> {
         try (var resource = ReportCommand.class.getResourceAsStream("collect.sh")) {
             script = new String(resource.readAllBytes(), UTF_8);
         }
-        var results = NodeShell.inParallel(nodes, node -> new NodeShell(node).run(script, "", LIMIT)).iterator();
-        for (String node : nodes) {
-            var result = results.next();
+        // A node with the wrong key needs a report too, and gets one by its name.
+        var steps = given.isEmpty() ? NodeSteps.inCluster(Paths.ofSystem(), LIMIT)
+                : NodeSteps.onAnyMachine(LIMIT, spec.commandLine().getOut());
+        for (var answer : steps.runOn(nodes, script, "")) {
+            String node = answer.getKey();
+            var result = answer.getValue();
             if (result.success()) {
                 store(NodeReport.parse(result.out()), top.resolve(node));
             } else {

@@ -51,8 +51,12 @@ public final class FirewallCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
         }
         String script = script();
-        var steps = new NodeSteps(Duration.ofSeconds(NodeSteps.USUAL_SECONDS), spec.commandLine().getOut());
+        var limit = Duration.ofSeconds(NodeSteps.USUAL_SECONDS);
+        var steps = NodeSteps.onAnyMachine(limit, spec.commandLine().getOut());
         steps.begin("Opening the firewall");
+        // The arbiter may well be a node of another cluster.
+        steps.require(NodeSteps.failures(NodeSteps.inCluster(Paths.ofSystem(), limit).runOn(nodes, "true", "").stream()
+                .filter(result -> result.getValue().isForeign()).toList(), _ -> ""));
         var results = steps.runOn(List.copyOf(ports.keySet()), host -> "set -- " + ports.get(host) + "\n" + script, "");
         results.stream().filter(result -> result.getValue().success())
                 .forEach(result -> steps.say("  " + result.getKey() + ": " + result.getValue().out().strip()));

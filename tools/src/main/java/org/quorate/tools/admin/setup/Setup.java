@@ -40,7 +40,7 @@ final class Setup {
 
     Setup(ClusterPlan plan, Duration stepLimit, PrintWriter out) {
         this.plan = plan;
-        steps = new NodeSteps(stepLimit, out);
+        steps = NodeSteps.onAnyMachine(stepLimit, out);
         this.out = out;
     }
 

@@ -1,8 +1,6 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.NodeConfig;
@@ -83,8 +81,7 @@ record Drains(StepContext context) {
     }
 
     private NodeChanges changes() throws IOException {
-        return new NodeChanges(context.paths(),
-                new NodeSteps(context.terms().timeout(), new PrintWriter(Writer.nullWriter())));
+        return new NodeChanges(context.paths(), NodeSteps.inCluster(context.paths(), context.terms().timeout()));
     }
 
     private boolean isDrained() throws IOException {

@@ -3,8 +3,6 @@ package org.quorate.tools.admin.walk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
@@ -85,11 +83,11 @@ record NodeOrders(Paths paths, Journal journal) {
                 LIMIT);
     }
 
-    private static NodeSteps steps() {
-        return new NodeSteps(LIMIT, new PrintWriter(Writer.nullWriter()));
+    private NodeSteps steps() {
+        return NodeSteps.inCluster(paths, LIMIT);
     }
 
-    private static void require(List<String> nodes, String script, String input) throws IOException {
+    private void require(List<String> nodes, String script, String input) throws IOException {
         var failures = NodeSteps.failures(steps().runOn(nodes, script, input), NodeSteps::needsSsh);
         if (!failures.isEmpty()) {
             throw new IOException(failures.getFirst());
