@@ -1,4 +1,4 @@
-# Neither unit is enabled: ricci starts with cman, and only the administrator knows where luci should run.
+# Neither unit is enabled: ricci starts with its first client, and only the administrator knows where luci should run.
 
 after_install() {
     after_upgrade

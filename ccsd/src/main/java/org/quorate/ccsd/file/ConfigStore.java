@@ -5,21 +5,29 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.XmlDeclaration;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The files; each is written whole or not at all, and is on the disk when a method returns. */
 public final class ConfigStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigStore.class);
     /** As the original's umask made it: the file holds passwords of fence devices. */
     private static final int MODE = 0640;
+    private static final Set<PosixFilePermission> OF_OTHERS = PosixFilePermissions.fromString("------rwx");
     private static final String SET_ASIDE = "cluster.conf.local-";
 
     /** Also of a file that is not well-formed. */
@@ -42,6 +50,32 @@ public final class ConfigStore {
         return live;
     }
 
+    /**
+     * Takes all rights of other users from cluster.conf, the keys, and the copies that editors and administrators leave
+     * beside them. A group keeps its rights, since somebody has chosen it.
+     */
+    private void closeToOthers() {
+        try (var files = Files.newDirectoryStream(live.getParent(), "{cluster.conf,authkey,arbiter.key}*")) {
+            files.forEach(ConfigStore::close);
+        } catch (IOException unreadable) {
+            LOG.debug("cannot list {}: {}", live.getParent(), why(unreadable));
+        }
+    }
+
+    private static void close(Path file) {
+        try {
+            var rights = Files.getPosixFilePermissions(file);
+            if (Files.isRegularFile(file) && rights.removeAll(OF_OTHERS)) {
+                Files.setPosixFilePermissions(file, rights);
+                LOG.warn("{} was open to all users, and is closed now; they may have read its secrets", file);
+            }
+        } catch (NoSuchFileException gone) {
+            LOG.debug("{} was removed meanwhile", file);
+        } catch (IOException failed) {
+            LOG.warn("cannot close {} to other users: {}", file, why(failed));
+        }
+    }
+
     /** What went wrong with a file, for a person. */
     public static String why(IOException failed) {
         return switch (failed) {
@@ -53,12 +87,13 @@ public final class ConfigStore {
     }
 
     /**
-     * The file on the disk, which somebody may be editing.
+     * The file on the disk, which somebody may be editing, or may have replaced by one that others can read.
      *
      * @throws UnusableException when no cluster could run with it
      * @throws IOException       when it cannot be read
      */
     public Document read() throws IOException, UnusableException {
+        closeToOthers();
         return read(live);
     }
 

@@ -39,7 +39,9 @@ public final class Ricci implements Closeable {
         @Mixin
         final ServerOptions server = new ServerOptions(RicciClient.PORT);
 
-        @Option(names = "-J", description = "Serve only the JSON API, not the protocol of ricci 1.0.")
+        @Option(names = "-L", description = "Also serve the protocol of ricci 1.0, for the ccs and luci of RHEL 6.")
+        boolean legacy;
+        @Option(names = "-J", description = "Serve only the JSON API, which is the default, even with -L.")
         boolean jsonOnly;
 
         @Option(names = "-I", description = "Let clients install and upgrade a fixed list of packages.")
@@ -66,7 +68,7 @@ public final class Ricci implements Closeable {
         var options = new Options();
         Program.parse(options, arguments);
         options.server.serve("ricci",
-                (paths, address) -> new Ricci(paths, address, !options.jsonOnly, options.installs));
+                (paths, address) -> new Ricci(paths, address, options.legacy && !options.jsonOnly, options.installs));
     }
 
     public static Path folder(Paths paths) {

@@ -53,6 +53,8 @@ class OldLuciTest {
             machines.install(Build.TREE, node);
             machines.sh(node, "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=old -keyout - >/etc/old.pem"
                     + " && ricci_admin trust /etc/old.pem && /etc/init.d/ricci start");
+            assertThat(request("function='list_modules'", "")).as("without -L").doesNotContain("<ricci");
+            machines.sh(node, "echo RICCI_OPTS=-L > /etc/default/ricci && /etc/init.d/ricci restart");
             createAcrossAReboot();
             operateAService();
             stopAndPurge();

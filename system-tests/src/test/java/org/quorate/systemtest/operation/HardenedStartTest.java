@@ -65,6 +65,14 @@ class HardenedStartTest {
         assertThat(on(1, "quorate history")).contains("node2 joined").doesNotContain("left out");
         assertThat(on(1, "quorate history --logs")).contains("node2").doesNotContain("left out");
         assertThat(on(2, "journalctl -u ssh")).contains("for admin").doesNotContain("authenticating user root");
+        nothingListensOrIsReadableUnasked();
+    }
+
+    private void nothingListensOrIsReadableUnasked() {
+        assertThat(on(2, "ss -Hltn")).doesNotContain(":11111");
+        assertThat(on(2, "ricci_admin enrol && ss -Hltn")).contains(":11111");
+        assertThat(on(2, "chmod 644 /etc/cluster/cluster.conf && systemctl restart ccsd"
+                + " && stat -c %a /etc/cluster/cluster.conf")).isEqualTo("640\n");
     }
 
     @Test

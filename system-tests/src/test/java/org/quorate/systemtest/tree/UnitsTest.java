@@ -45,7 +45,8 @@ class UnitsTest {
     @Test
     void unitsUseEverySharedSetting() throws IOException {
         var units = names(UNITS).stream().map(unit -> text(UNITS.resolve(unit))).collect(Collectors.joining())
-                + text(TREE.resolve("usr/lib/quorate/rejoin")).replace("${", "$");
+                + (text(TREE.resolve("usr/lib/quorate/rejoin"))
+                        + text(TREE.resolve("usr/lib/quorate/quorate-functions"))).replace("${", "$");
         var forBoth = text(TREE.resolve("etc/sysconfig/cluster")).split("for the init scripts alone");
         assertThat(forBoth).hasSize(2);
         assertThat(Pattern.compile("(?m)^#([A-Z_]+)=").matcher(forBoth[0]).results().map(MatchResult::group)
