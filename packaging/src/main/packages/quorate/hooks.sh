@@ -73,6 +73,7 @@ after_install() {
 after_upgrade() {
     rm -f $lib/trained
     restrict_logs
+    export_for_running_units
     reload_units
     # rpm runs the trigger at the end of the transaction, when the old version's files are gone.
     [ $format != deb ] || after_trigger
@@ -80,6 +81,14 @@ after_upgrade() {
         echo "quorate: the daemons keep running the previous version until you restart them, one node at a time;" \
             "see /usr/share/doc/quorate/older-releases.md"
     fi
+}
+
+# A unit stores its settings when it starts. One that started as 0.6.0 has not, and its stop may need JAVA_HOME.
+export_for_running_units() {
+    [ -d /run/systemd/system ] || return 0
+    for name in cman fenced; do
+        env -i /bin/sh -c ". $lib/quorate-functions; export_settings" $name || :
+    done
 }
 
 after_trigger() {

@@ -40,6 +40,7 @@ public final class Ccsd {
     private static Closeable start(Context context) throws StartFailure {
         DaemonOptions.parse(context.name(), "", context.arguments());
         var store = new ConfigStore(context.paths());
+        store.closeToOthers();
         var history = new VersionHistory(context.paths());
         var origin = InitialDocument.find(store, history, context.paths());
         var local = origin.document();

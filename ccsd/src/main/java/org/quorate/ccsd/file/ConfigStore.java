@@ -54,7 +54,7 @@ public final class ConfigStore {
      * Takes all rights of other users from cluster.conf, the keys, and the copies that editors and administrators leave
      * beside them. A group keeps its rights, since somebody has chosen it.
      */
-    private void closeToOthers() {
+    public void closeToOthers() {
         try (var files = Files.newDirectoryStream(live.getParent(), "{cluster.conf,authkey,arbiter.key}*")) {
             files.forEach(ConfigStore::close);
         } catch (IOException unreadable) {

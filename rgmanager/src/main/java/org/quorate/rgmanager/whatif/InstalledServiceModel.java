@@ -120,6 +120,21 @@ public final class InstalledServiceModel implements ServiceModel {
         new OcfAgents(OcfFolder.of(paths), cache, _ -> { })
                 .read(reader, Stream.of(Stream.of(origin.config()), origin.draft().stream(), history.stream())
                         .flatMap(some -> some).map(ClusterConfig::root).toArray(Element[]::new));
-        return reader.rules();
+        var rules = reader.rules();
+        for (var config : Stream.concat(Stream.of(origin.config()), origin.draft().stream()).toList()) {
+            requireAgents(config, rules, paths);
+        }
+        return rules;
+    }
+
+    /** Without its agent, a service is not read at all, and the prediction would say that nothing stops. */
+    private static void requireAgents(ClusterConfig config, ResourceRules rules, Paths paths) throws IOException {
+        for (String type : List.of("service", "vm")) {
+            if (rules.find(type).isEmpty()
+                    && config.root().children("rm").flatMap(rm -> rm.children(type)).findAny().isPresent()) {
+                throw new IOException(paths.agentFolder() + " has no agent for <" + type + ">, so nothing can be"
+                        + " predicted; install the package quorate-agents, or ask on a node");
+            }
+        }
     }
 }

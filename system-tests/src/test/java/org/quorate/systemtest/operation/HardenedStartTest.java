@@ -70,7 +70,8 @@ class HardenedStartTest {
 
     private void nothingListensOrIsReadableUnasked() {
         assertThat(on(2, "ss -Hltn")).doesNotContain(":11111");
-        assertThat(on(2, "ricci_admin enrol && ss -Hltn")).contains(":11111");
+        assertThat(on(2, "echo 'export RICCI_OPTS=\"-p 11112\" # read as by a shell' > /etc/default/ricci"
+                + " && ricci_admin enrol && ss -Hltn")).contains(":11112");
         assertThat(on(2, "chmod 644 /etc/cluster/cluster.conf && systemctl restart ccsd"
                 + " && stat -c %a /etc/cluster/cluster.conf")).isEqualTo("640\n");
     }

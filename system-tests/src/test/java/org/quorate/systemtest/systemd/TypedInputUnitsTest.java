@@ -33,8 +33,8 @@ class TypedInputUnitsTest {
     private static void readsSettings(Machines nodes, Blade node) {
         nodes.sh(node, """
                 set -e
-                printf '\\357\\273\\277# \\312\\375\\r\\nQUORATE_JAVA_OPTS=-Xmx300m\\r\\n' > /etc/default/rgmanager
-                printf 'FENCE_JOIN=yes\\302\\240\\r\\n' > /etc/default/fenced
+                printf '\\357\\273\\277# \\312\\375\\r\\nexport QUORATE_JAVA_OPTS=-Xmx300m # x\\r\\n' > /etc/default/rgmanager
+                printf 'FENCE_JOIN=on\\302\\240\\r\\n' > /etc/default/fenced
                 mkdir /run/systemd/system/cmand.service.d
                 printf '[Service]\\nStandardError=append:/run/said\\n' > /run/systemd/system/cmand.service.d/said.conf
                 systemctl daemon-reload
@@ -42,7 +42,7 @@ class TypedInputUnitsTest {
                 systemctl start rgmanager""");
         nodes.settle();
         assertThat(nodes.sh(node, "cat /run/said")).containsOnlyOnce("/etc/default/")
-                .contains("/etc/default/fenced:1: warning: systemd misreads");
+                .contains("/etc/default/fenced:1: warning: FENCE_JOIN is neither");
         assertThat(nodes.sh(node, "xargs -0 < /proc/$(cat /run/cluster/rgmanager.pid)/cmdline"))
                 .contains("-Xmx300m -cp");
     }

@@ -29,7 +29,7 @@ import org.quorate.whatif.Scenario;
 record Failovers(List<String> nodes, boolean withoutMajority, Expectation expectation) {
     private static final String BLAME = "Pacemaker would run it.";
 
-    /** Prints the predictions for a cluster.conf, and returns whether a service stays down because of the import. */
+    /** Prints the predictions for a cluster.conf, and returns whether the import may leave a service down. */
     boolean print(byte[] result, Import.Predictor predictor, Consumer<String> out) {
         if (nodes.isEmpty()) {
             return false;
@@ -44,6 +44,7 @@ record Failovers(List<String> nodes, boolean withoutMajority, Expectation expect
         } catch (IOException failed) {
             out.accept("The failovers are NOT CHECKED: " + Errno.inWords(failed) + ". Run 'quorate check --offline"
                     + " --draft FILE --if-down NODE' for each node.");
+            return true;
         }
         if (!lost.isEmpty()) {
             out.accept("Because of the import, these services would stay down: " + String.join(", ", lost));

@@ -90,6 +90,7 @@ class FailoversTest {
             throw new IOException("it took too long");
         });
         assertThat(result.err()).contains("The failovers are NOT CHECKED: it took too long.");
+        assertThat(result.status()).isOne();
         assertThat(result.out()).contains("<service name=\"a\"");
     }
 }
