@@ -14,8 +14,8 @@ export function commandOf(action: string, subject: string, target?: string) {
     'daemon-start': `ssh ${quoted(target ?? '')} /etc/init.d/${name} start`,
     'daemon-stop': `ssh ${quoted(target ?? '')} /etc/init.d/${name} stop`,
     reboot: `ssh ${name} reboot`,
-    'confirm-stopped': `quorate service stop ${name} --stopped --force`,
-    'confirm-off': `quorate fence confirm ${name} --force`,
+    'confirm-stopped': `quorate service stop ${name} --stopped --yes`,
+    'confirm-off': `quorate fence confirm ${name} --yes`,
   };
   return lines[action];
 }

@@ -49,7 +49,7 @@ public final class Disproof {
     public static String earlier(String victim, List<FenceDevice> method, List<FenceDevice> unfence) {
         return "the cmand of " + victim + " still answered after an earlier success, so this is probably the wrong"
                 + " plug: " + inWords(powerDevices(method, unfence)) + "; correct it, or make sure that " + victim
-                + " is off and run 'quorate fence confirm " + victim + " --force'";
+                + " is off and run 'quorate fence confirm " + victim + " --yes'";
     }
 
     /** The refusal of a confirmation. */
@@ -58,7 +58,7 @@ public final class Disproof {
     }
 
     private static String remedy(String victim) {
-        return "switch " + victim + " off and run 'quorate fence confirm " + victim + " --force'. If it can do no harm"
+        return "switch " + victim + " off and run 'quorate fence confirm " + victim + " --yes'. If it can do no harm"
                 + " although it runs, add --even-if-running";
     }
 

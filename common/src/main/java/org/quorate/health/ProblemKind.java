@@ -57,7 +57,7 @@ public enum ProblemKind {
     SERVICE_FAILED(Severity.CRITICAL, "{0} has failed",
             "It may still be running on {1}, where its stop failed: remove the cause, run `quorate service stop {0}`,"
                     + " then start it. If the stop keeps failing, stop it by hand there, and confirm that (`quorate"
-                    + " service stop {0} --stopped --force`).", "service stop {0}"),
+                    + " service stop {0} --stopped --yes`).", "service stop {0}"),
     SERVICE_UNKNOWN(Severity.CRITICAL, "{0} is out of reach", "It starts elsewhere once {1} is fenced."),
     SERVICE_DOWN(Severity.CRITICAL, "{0} is down",
             "Remove the cause, then run `quorate service start {0}`. If it is to stay down, run `quorate service stop"

@@ -37,7 +37,7 @@ public enum Remedy {
     RESUME_ABSENT("{1} was paused, so its services may run without its daemons. Run `quorate start {1}` and `quorate"
             + " resume {1}`, or make sure that it is off and run `quorate resume {1} --off`."),
     REPEAT_STOP("Its stop has failed: remove the cause, then run `quorate service stop {0}`. If that keeps failing,"
-            + " stop it by hand on {1}, and confirm that (`quorate service stop {0} --stopped --force`).",
+            + " stop it by hand on {1}, and confirm that (`quorate service stop {0} --stopped --yes`).",
             "service stop {0}"),
     AWAIT_END_OF_BAN("The ban ends at {2}. `quorate service clear {0} {1}` lifts it sooner.", "service clear {0} {1}"),
     STOP_OR_ADOPT("Stop or demote it on {1}, or start or resume the service, which adopts it there if only {1} runs it"
@@ -49,7 +49,7 @@ public enum Remedy {
     AWAIT_QUORUM("Programs that need it hang until quorum returns, and a node whose services cannot stop within 60 s"
             + " reboots. `cman_tool nodes` shows which nodes are missing; repair the network to them first."),
     FENCE_FOR_FILES("Programs that need it hang until the fencing of {2} succeeds. If that keeps failing, cut the"
-            + " power, and only then run `quorate fence confirm {3} --force`; a false confirmation destroys the file"
+            + " power, and only then run `quorate fence confirm {3} --yes`; a false confirmation destroys the file"
             + " system."),
     EXAMINE_AWAITED("Programs that need it hang meanwhile. Look for overload or a hung disk on {2}, and read the output"
             + " of `dlm_tool dump` and `dmesg` there."),

@@ -55,7 +55,7 @@ public enum Phrase {
     RESTART_INSTANCE("clusvcadm -R {0} -m {1}", "quorate service restart {0} --on {1}"),
     START_WITH_OLD_DATA("clusvcadm -e {0} -m {1} --force", "quorate service start {0} {1} --old-data"),
     UNLOCK("clusvcadm -u", "quorate service unlock"),
-    CONFIRM_STOPPED("clusvcadm -d {0} --stopped", "quorate service stop {0} --stopped --force"),
+    CONFIRM_STOPPED("clusvcadm -d {0} --stopped", "quorate service stop {0} --stopped --yes"),
     CONFIRM_OFF("fence_ack_manual {0}", "quorate fence confirm {0}"),
 
     WHY("clustat --why {0}", "quorate service why {0}"),

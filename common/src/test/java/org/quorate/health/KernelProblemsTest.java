@@ -37,7 +37,7 @@ class KernelProblemsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            n1 freezes for FENCING n2 n3 | the fencing of n2, n3              | quorate fence confirm n2 --force
+            n1 freezes for FENCING n2 n3 | the fencing of n2, n3              | quorate fence confirm n2 --yes
             n1 freezes for QUORUM        | quorum                             | cman_tool nodes
             n1 freezes for DAEMONS n3    | an answer from dlmd on n3          | hung disk on n3
             n1 freezes for RECOVERY      | the kernel's recovery              | dlm_tool dump

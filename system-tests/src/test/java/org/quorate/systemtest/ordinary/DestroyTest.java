@@ -28,7 +28,7 @@ class DestroyTest extends OneCluster {
     }
 
     @Test
-    void removesTheClusterOnlyByItsNameAndByForce() {
+    void removesTheClusterOnlyByItsNameAndWithAYes() {
         Needs.programs("/usr/sbin/sshd");
         assertThat(exits(1, "quorate destroy ordinary --force")).contains("nothing was changed", "ssh");
         cluster.nodes().forEach(node -> node.run("sh", "-c", BladeSsh.START).text());
@@ -42,7 +42,7 @@ class DestroyTest extends OneCluster {
         exits(0, "quorate config set fence_daemon post_join_delay=31");
         var boots = cluster.boots();
 
-        exits(0, "quorate destroy ordinary --force");
+        exits(0, "quorate destroy ordinary --yes");
 
         assertThat(cluster.owner()).isEmpty();
         assertThat(cluster.boots()).isEqualTo(boots);
@@ -70,7 +70,7 @@ class DestroyTest extends OneCluster {
         assertThat(exits(4, "quorate start")).contains("may fence it");
         assertThat(exits(1, "quorate open-firewall node2")).contains("node2: it belongs to the cluster");
         assertThat(exits(3, "cd /tmp && quorate report")).contains("node2 is left out: it belongs to the cluster");
-        exits(0, "quorate destroy trial --skip-foreign --force && test ! -e /" + CONF);
+        exits(0, "quorate destroy trial --skip-foreign --yes && test ! -e /" + CONF);
         for (Blade node : cluster.nodes().subList(1, 3)) {
             assertThat(node.run("sh", "-c", "test -s /etc/cluster/authkey && clustat").text()).contains("Quorate");
         }

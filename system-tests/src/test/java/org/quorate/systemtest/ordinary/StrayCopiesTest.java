@@ -251,7 +251,7 @@ class StrayCopiesTest extends OneCluster {
         assertThat(exits(1, "quorate service stop c")).doesNotContain("clusvcadm");
         on(1, "rm /run/c");
         exits(4, "quorate service stop c --stopped");
-        exits(0, "quorate service stop c --stopped --force");
+        exits(0, "quorate service stop c --stopped --yes");
         on(1, "rm /run/c.stuck");
         exits(0, "quorate service start c node2");
         assertThat(nodesWhere("test -e /run/c")).containsExactly(2);

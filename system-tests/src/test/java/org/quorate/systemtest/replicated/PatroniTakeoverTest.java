@@ -56,7 +56,7 @@ class PatroniTakeoverTest {
             startPatroni();
             try (var commits = new Commits(nodes, "192.168.100.21", "192.168.100.22", "192.168.100.23")) {
                 nodes.write(1, "/tmp/service", page.block("xml"));
-                nodes.sh(1, "EDITOR=\"sed -i '/<rm>/r /tmp/service'\" quorate config edit --force");
+                nodes.sh(1, "EDITOR=\"sed -i '/<rm>/r /tmp/service'\" quorate config edit --override node-lacks");
                 follow("Preparing");
                 System.out.println("takeover: " + commits.pauseDuring(() -> follow("Taking over")));
                 assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);

@@ -14,6 +14,7 @@ import org.quorate.margin.Limit;
 import org.quorate.margin.Margin;
 import org.quorate.margin.MarginText;
 import org.quorate.margin.Timed;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.whatif.DraftLimits;
 import org.quorate.whatif.PredictorProcess;
@@ -85,7 +86,7 @@ record BrokenMargins(ActiveConfig active, Draft draft) {
                 .sorted((one, other) -> Double.compare(other.used(), one.used())).toList();
         var broken = lines(lowered.stream().filter(Margin::isBroken).toList(), zone);
         var close = lines(lowered.stream().filter(one -> !one.isBroken() && !one.closeDays().isEmpty()).toList(), zone);
-        return new Effect(close.stream().map(line -> "Note: " + line).toList(), List.of(), broken);
+        return new Effect(close.stream().map(line -> "Note: " + line).toList(), List.of(), Key.MARGIN.each(broken));
     }
 
     private static List<String> lines(List<Margin> margins, ZoneId zone) {

@@ -3,11 +3,14 @@ package org.quorate.tools.admin.change;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.tools.cli.Display;
 import org.quorate.tools.cli.Table;
@@ -25,7 +28,14 @@ public final class ChangeOptions {
     @Option(names = {"-n", "--dry-run"}, description = "Only print the predicted effect.")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "Go ahead although a service would stay down, or despite a warning.")
+    @Option(names = {"-y", "--yes"}, description = "Confirm what only you can know. It overrides no objection.")
+    private boolean yes;
+
+    @Option(names = "--override", paramLabel = "KEY", split = ",", completionCandidates = Keys.class,
+            description = "Go ahead despite the objections with this key, which a refusal names.")
+    private List<String> overridden = new ArrayList<>();
+
+    @Option(names = "--force", description = "Confirm, and override every objection, even an unexpected one.")
     private boolean force;
 
     @Option(names = "--json", description = "Print the effect and the outcome as JSON.")
@@ -47,6 +57,14 @@ public final class ChangeOptions {
         PlannedChange plan(Paths paths) throws IOException, InterruptedException;
     }
 
+    /** The completions of {@code --override}. */
+    static final class Keys implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Consent.words().iterator();
+        }
+    }
+
     /** For picocli. */
     public ChangeOptions() {}
 
@@ -55,9 +73,14 @@ public final class ChangeOptions {
         return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
     }
 
-    /** Whether the user has given {@code --force}. */
-    public boolean isForced() {
-        return force;
+    /** Whether the user has overridden the objections of this kind. */
+    public boolean overrides(Key key) throws WrongInput {
+        return consent().covers(key);
+    }
+
+    private Consent consent() throws WrongInput {
+        var named = Consent.of(yes, overridden);
+        return force ? Consent.ALL : named;
     }
 
     /** For the steps that run on other nodes. */
@@ -94,6 +117,7 @@ public final class ChangeOptions {
     /** Runs one part of a change that has been accepted as a whole. Returns the exit status. */
     public int runPart(Planner planner) throws IOException, InterruptedException {
         var wait = settleWait();
+        var consent = consent();
         var paths = Paths.ofSystem();
         if (undoes && noWait) {
             throw new WrongInput("'--undo-on-failure' has to wait for the result; leave out '--no-wait'");
@@ -103,7 +127,7 @@ public final class ChangeOptions {
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }
-        var run = new ChangeRun(dryRun, force, undoes, paths, progress(), json || Display.alsoShowsErrors());
+        var run = new ChangeRun(dryRun, consent, undoes, paths, progress(), json || Display.alsoShowsErrors());
         var end = run.run(recorded(change, paths), noWait ? Optional.empty()
                 : Optional.of(touched -> new ChangeWatch(paths, wait, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() == 0) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.api.rgmanager.Touched;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
 
@@ -17,7 +18,8 @@ import org.quorate.tools.cli.Table;
  *
  * @param together whether the reader of {@code progress} also gets the refusal, whose reasons are then not repeated
  */
-record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, PrintWriter progress, boolean together) {
+record ChangeRun(boolean dryRun, Consent consent, boolean undoes, Paths paths, PrintWriter progress,
+        boolean together) {
     /** How a run has ended. Any failure but that of a service is an {@link IOException} instead. */
     enum Result {
         DONE(0),
@@ -53,7 +55,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
                     "notes", effect.notes(), "services", effect.services().stream().map(one -> JsonText.object(
                             "name", one.name(), "interrupted", one.interrupted(), "stranded", one.stranded(),
                             "lines", one.lines())).toList(),
-                    "needsForce", effect.objections(),
+                    "needsForce", effect.objections(), "needsOptions", Consent.optionsFor(effect.allObjections()),
                     "undo", wayBack(change).filter(_ -> changed).map(PlannedChange.Undo::words).orElse(List.of())));
         }
     }
@@ -72,12 +74,15 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
             throws IOException, InterruptedException {
         var effect = change.effect();
         var preview = change.changes() ? effect.lines() : effect.notes();
-        if (!force && !effect.objections().isEmpty()) {
+        var unanswered = consent.unanswered(effect);
+        if (!unanswered.isEmpty()) {
+            var reasons = unanswered.stream().map(Objection::text).toList();
             print(together ? effect.linesBesideObjections() : preview);
-            return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", effect.objections())
-                    + (effect.objections().getLast().endsWith("?") ? "" : ".") + " Add --force to go ahead");
+            return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", reasons)
+                    + (reasons.getLast().endsWith("?") ? "" : ".") + " To go ahead, add "
+                    + String.join(" ", Consent.optionsFor(unanswered)));
         }
-        if (effect.fails() && (dryRun || !force)) {
+        if (effect.fails() && (dryRun || !consent.covers(Key.FAILURE))) {
             print(together ? effect.linesBesideFailure() : preview);
             throw new IOException("nothing was changed: " + effect.failure());
         }
@@ -141,7 +146,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         return change.goal().look().map(now -> lead + now.words()).orElse("");
     }
 
-    /** The way back needs no {@code --force}: it may bring back warnings that the cluster had before. */
+    /** The way back meets no objection: it may bring back warnings that the cluster had before. */
     private End undo(PlannedChange change, End failure, Optional<Function<Touched, Watch>> watching)
             throws InterruptedException {
         var undo = change.undo().orElseThrow();
@@ -149,7 +154,7 @@ record ChangeRun(boolean dryRun, boolean force, boolean undoes, Paths paths, Pri
         End end;
         try {
             var back = undo.planner().plan(paths);
-            end = new ChangeRun(false, true, false, paths, progress, together)
+            end = new ChangeRun(false, Consent.ALL, false, paths, progress, together)
                     .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action())
                             .aimingAt(back.goal()), watching);
         } catch (IOException failed) {

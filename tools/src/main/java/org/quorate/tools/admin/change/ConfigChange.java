@@ -17,6 +17,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.ccs.ChangedSettings;
 import org.quorate.tools.ccs.CmanVersion;
 import org.quorate.tools.ccs.Login;
@@ -118,19 +119,19 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
             notes.add(pair ? "Two-node mode begins: either node can go on alone, once the other has left or is fenced."
                     : "Two-node mode ends: quorum needs more than half of the votes.");
         }
-        var risks = new ArrayList<>(new LikelySlips(fenceAgents::metadataIfInstalled)
-                .added(active.config().root(), draft.names().root()));
+        var risks = new ArrayList<>(Key.MISTAKE.each(new LikelySlips(fenceAgents::metadataIfInstalled)
+                .added(active.config().root(), draft.names().root())));
         var known = FileFindings.of(ClusterFile.parse(before), paths, fenceAgents).problems();
         for (var problem : Problem.added(known, problems)) {
             if (problem.isMistake()) {
-                risks.add(inWords(problem));
+                risks.add(new Objection(Key.MISTAKE, inWords(problem)));
             } else if (problem.severity() == Problem.Severity.WARNING) {
                 notes.add(file.isPresent() ? inWords(problem) : "Warning: " + inWords(problem));
             }
         }
         if (hasOtherEdit()) {
-            risks.add(paths.clusterConf() + " has changes that were never applied, and would lose them;"
-                    + " 'ccs_tool diff active disk' shows them");
+            risks.add(new Objection(Key.UNAPPLIED_EDIT, paths.clusterConf() + " has changes that were never applied,"
+                    + " and would lose them; 'ccs_tool diff active disk' shows them"));
         }
         return new Effect(notes, List.of(), risks);
     }

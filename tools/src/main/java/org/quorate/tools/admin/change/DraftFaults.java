@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
@@ -75,7 +76,7 @@ record DraftFaults(List<DraftTest> members) {
         return members.stream().flatMap(member -> member.faults().stream()).filter(DraftTest.Fault::isNew).toList();
     }
 
-    /** Refuses a draft that brings a resource which a member lives on. {@code --force} does not change that. */
+    /** Refuses a draft that brings a resource which a member lives on. No option changes that. */
     void requireNoEssential() throws WrongInput {
         var found = added().stream().filter(DraftTest.Fault::essential).findFirst();
         if (found.isPresent()) {
@@ -84,7 +85,7 @@ record DraftFaults(List<DraftTest> members) {
         }
     }
 
-    /** A new fault needs {@code --force}, unless it only concerns the start of a service that stays disabled. */
+    /** A new fault is an objection, unless it only concerns the start of a service that stays disabled. */
     Effect effect(Predicate<String> staysDisabled) {
         var harmless = new NodeLines();
         var risky = new NodeLines();
@@ -95,6 +96,7 @@ record DraftFaults(List<DraftTest> members) {
                 .map(member -> member.node() + " has not tested the change: " + member.untested());
         var warnings = harmless.merged().map(line -> "Warning: " + line);
         return new Effect(Stream.concat(warnings, remarks()).toList(),
-                List.of(), Stream.concat(risky.merged(), untested).toList());
+                List.of(), Stream.concat(risky.merged().map(line -> new Objection(Key.NODE_LACKS, line)),
+                        untested.map(line -> new Objection(Key.UNPREDICTED, line))).toList());
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.cli.ShortList;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.whatif.PredictionReport;
 import org.quorate.whatif.Fate;
 import org.quorate.whatif.Prediction;
@@ -24,11 +25,11 @@ import org.quorate.whatif.SwitchoverLoss;
  *
  * @param notes    lines about cluster.conf, the nodes and quorum
  * @param services those that it touches
- * @param risks    the reasons, other than a stranded service, for which it needs {@code --force}
+ * @param risks    the reasons, other than a stranded service, not to make the change
  * @param failures those of the notes that say why rgmanager would not carry it out; none if it would
  * @param others   what it concerns beside those services, such as one that should move and cannot
  */
-public record Effect(List<String> notes, List<Service> services, List<String> risks, List<String> failures,
+public record Effect(List<String> notes, List<Service> services, List<Objection> risks, List<String> failures,
         Touched others) {
     /** No effect. */
     public static final Effect NONE = new Effect(List.of(), List.of(), List.of());
@@ -50,13 +51,13 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     }
 
     /** The effect of a change that concerns no other services. If it {@code fails}, the notes say why. */
-    public Effect(List<String> notes, List<Service> services, List<String> risks, boolean fails) {
+    public Effect(List<String> notes, List<Service> services, List<Objection> risks, boolean fails) {
         this(notes, services, risks, !fails ? List.of() : notes.isEmpty() ? List.of("it would fail") : notes,
                 Touched.NOTHING);
     }
 
     /** The effect of a change that would be carried out. */
-    public Effect(List<String> notes, List<Service> services, List<String> risks) {
+    public Effect(List<String> notes, List<Service> services, List<Objection> risks) {
         this(notes, services, risks, false);
     }
 
@@ -71,15 +72,17 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                         Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
                 .filter(service -> !service.lines().isEmpty()).toList(),
-                Stream.concat(abandoning(preview).stream(), preview.risks().stream()).toList(), preview.fails())
+                Stream.concat(Key.ABANDONED.each(abandoning(preview)).stream(),
+                        Key.SERVICE_HARM.each(preview.risks()).stream()).toList(), preview.fails())
                 .and(ofLosses(preview.losses(), config));
     }
 
-    /** A slot needs {@code --force}, unless cluster.conf accepts its loss. */
+    /** A slot is an objection, unless cluster.conf accepts its loss. */
     static Effect ofLosses(List<SwitchoverLoss> losses, ClusterConfig config) {
         var accepted = AcceptedWarning.inForce(config.root(), System.currentTimeMillis());
         return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> NOTE + note)
-                .toList(), List.of(), losses.stream().flatMap(loss -> loss.risks(accepted)).distinct().toList());
+                .toList(), List.of(),
+                Key.SWITCHOVER_LOSS.each(losses.stream().flatMap(loss -> loss.risks(accepted)).distinct().toList()));
     }
 
     private static List<String> abandoning(Preview preview) {
@@ -109,7 +112,8 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                                 || one.is(Fate.UNKNOWN) || one.is(Fate.STARTS) || one.runsUnattended())
                         .map(one -> new Service(one.service(), !one.is(Fate.STARTS) && !one.is(Fate.STAYS),
                                 one.goesDown(), List.of(PredictionReport.line(one)))).toList(),
-                prediction.undecided() ? List.of("the effect on some services is unknown") : List.of());
+                Key.UNPREDICTED.each(prediction.undecided() ? List.of("the effect on some services is unknown")
+                        : List.of()));
         return effect.and(of(prediction.votes()));
     }
 
@@ -117,12 +121,13 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     public static Effect of(Prediction.Votes votes) {
         String quorum = "quorum " + (votes.quorate() ? "holds" : "is lost") + ", with " + votes.present()
                 + (votes.present() == 1 ? " vote" : " votes") + " present and " + votes.needed() + " needed";
-        return votes.quorate() ? NONE.noting("Afterwards " + quorum + ".") : NONE.risking(quorum);
+        return votes.quorate() ? NONE.noting("Afterwards " + quorum + ".") : NONE.risking(Key.QUORUM, quorum);
     }
 
     /** The effect of a change that could not be rehearsed. It might strand a service. */
     public static Effect unknown(String why) {
-        return NONE.risking("the effect on the services is unknown, because " + why).touching(Touched.ALL);
+        return NONE.risking(Key.UNPREDICTED, "the effect on the services is unknown, because " + why)
+                .touching(Touched.ALL);
     }
 
     /** This effect with one more note. */
@@ -136,8 +141,8 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     }
 
     /** This effect with one more risk. */
-    public Effect risking(String line) {
-        return and(new Effect(List.of(), List.of(), List.of(line)));
+    public Effect risking(Key key, String line) {
+        return and(new Effect(List.of(), List.of(), List.of(new Objection(key, line))));
     }
 
     /** This effect, with further services for the command to wait for. */
@@ -164,11 +169,17 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
                 one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, failures, others);
     }
 
-    /** All reasons for which the change needs {@code --force}. */
+    /** The texts of {@link #allObjections}. */
     public List<String> objections() {
+        return allObjections().stream().map(Objection::text).toList();
+    }
+
+    /** All reasons not to make the change. */
+    List<Objection> allObjections() {
         var stranded = services.stream().filter(Service::stranded).map(Service::name).toList();
         return Stream.concat(Stream.of(ShortList.ofServices(stranded) + " would not run afterwards")
-                .filter(_ -> !stranded.isEmpty()), risks.stream()).toList();
+                .filter(_ -> !stranded.isEmpty()).map(text -> new Objection(Key.SERVICE_DOWN, text)),
+                risks.stream()).toList();
     }
 
     /** Whether rgmanager would not carry it out. */
@@ -191,13 +202,13 @@ public record Effect(List<String> notes, List<Service> services, List<String> ri
     List<String> linesBesideFailure() {
         return Stream.concat(notes.stream().filter(note -> !failures.contains(note)), services.stream()
                 .flatMap(one -> one.lines().stream())
-                .map(line -> line.startsWith(" ") ? line : "Only with --force: " + line)).toList();
+                .map(line -> line.startsWith(" ") ? line : "Only with --override failure: " + line)).toList();
     }
 
     /** The lines for people. */
     public List<String> lines() {
         return Stream.of(notes.stream(), services.stream().flatMap(one -> one.lines().stream()),
-                        risks.stream().map(risk -> "Warning: " + risk),
+                        risks.stream().map(risk -> "Warning: " + risk.text()),
                         Stream.of("No running service is interrupted.")
                                 .filter(_ -> risks.isEmpty() && !fails()
                                         && services.stream().noneMatch(Service::interrupted)))

@@ -22,7 +22,7 @@ public record Gate(Paths paths, SettleWait settle) {
     }
 
     private void carryOut(PlannedChange change) throws IOException, InterruptedException {
-        var end = new ChangeRun(false, false, false, paths, new PrintWriter(Writer.nullWriter()), true)
+        var end = new ChangeRun(false, Consent.NONE, false, paths, new PrintWriter(Writer.nullWriter()), true)
                 .run(new PlannedChange(change.effect(), change.changes(), change.settles(), change.action()),
                         Optional.of(touched -> new ChangeWatch(paths, settle, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() != 0) {
@@ -52,7 +52,7 @@ public record Gate(Paths paths, SettleWait settle) {
         }
     }
 
-    /** Fails if an effect would need {@code --force}. */
+    /** Fails if an effect has an objection. */
     private static void require(Effect effect) throws IOException {
         if (!effect.objections().isEmpty()) {
             throw new IOException("it was not begun, because " + String.join("; ", effect.objections()));

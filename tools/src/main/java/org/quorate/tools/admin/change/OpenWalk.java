@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.walk.WalkStore;
 import org.quorate.wire.internal.WalkNote;
 
@@ -40,8 +41,9 @@ public record OpenWalk(Paths paths) {
     PlannedChange objectTo(PlannedChange change, String command) {
         return (crosses(change, command) ? note() : Optional.<WalkNote>empty())
                 .filter(walk -> !Long.toString(walk.id()).equals(System.getenv(VARIABLE)))
-                .map(walk -> change.with(change.effect().risking("it crosses 'quorate " + walk.command() + "' ("
-                        + walk.progress() + "); wait for its end, or run 'quorate drill --abort'"))).orElse(change);
+                .map(walk -> change.with(change.effect().risking(Key.OPEN_DRILL, "it crosses 'quorate " + walk.command()
+                        + "' (" + walk.progress() + "); wait for its end, or run 'quorate drill --abort'")))
+                .orElse(change);
     }
 
     static boolean crosses(PlannedChange change, String command) {

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.whatif.Plan;
 import org.quorate.wire.RefusedException;
@@ -68,13 +69,13 @@ public record Probing(Paths paths) {
         }
     }
 
-    /** Probes that do not end need {@code --force}. A rolling upgrade has none, and must go on without it. */
+    /** Probes that do not end are an objection. A rolling upgrade has none, and must go on without one. */
     static Effect effectOf(RgReply.Ended probed) {
         String unseen = "work by hand since the last probe is not seen: " + probed.why();
         if (probed.result() == ServiceResult.SUCCESS) {
             return Effect.NONE;
         }
-        return probed.result() == ServiceResult.TRY_AGAIN ? Effect.NONE.risking(unseen)
+        return probed.result() == ServiceResult.TRY_AGAIN ? Effect.NONE.risking(Key.UNPREDICTED, unseen)
                 : Effect.NONE.noting("Note: " + unseen);
     }
 

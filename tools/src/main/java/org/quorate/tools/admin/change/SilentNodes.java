@@ -3,6 +3,7 @@ package org.quorate.tools.admin.change;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.internal.InternalReply;
@@ -29,7 +30,8 @@ record SilentNodes(List<SilentDaemon> silent) {
 
     private static Effect effectOf(SilentDaemon one) {
         String fact = one.daemon().program() + " on " + one.node() + " does not answer, so ";
-        return one.endangersNode() ? Effect.NONE.risking(fact + "a service could stay down, or that node be fenced")
+        return one.endangersNode()
+                ? Effect.NONE.risking(Key.SILENT_DAEMON, fact + "a service could stay down, or that node be fenced")
                 : Effect.NONE.noting("Note: " + fact + "this may wait, or have to be repeated; " + one.outlook());
     }
 }

@@ -21,7 +21,7 @@ record LaterChanges(List<Change> history, Versions versions) {
     }
 
     /**
-     * The reason why a copy needs {@code --force}, if there is one.
+     * The reason not to apply a copy, if there is one.
      *
      * @param copied the version that the copy names
      * @param isOwn  whether a version was made by applying the same file, which may then be edited further

@@ -17,6 +17,7 @@ import org.quorate.config.xml.Setting;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.Errno;
@@ -64,7 +65,7 @@ record Template(String name, byte[] bytes) {
                 .undoneBy(next.names().root(), copied.get(),
                         one -> one.node().equals(self) && identity.filter(one.how()::endsWith).isPresent(),
                         active.config())
-                .map(why -> change.with(change.effect().risking(name + " " + why))).orElse(change);
+                .map(why -> change.with(change.effect().risking(Key.LATER_CHANGES, name + " " + why))).orElse(change);
     }
 
     /** The words by which the history remembers this copy. One pipe cannot be told from another. */

@@ -10,6 +10,7 @@ import org.quorate.api.fence.FenceClient;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.ccs.Login;
@@ -42,8 +43,8 @@ record Confirmation(ActiveConfig active, String node, Duration patience, boolean
         var risks = Stream.concat(
                 Stream.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs"),
                 FileSystemRisk.of(active.paths(), Optional.of(active.config()), node).stream()).toList();
-        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause), released, risks),
-                true, status.servicesKnown(), this::give);
+        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause), released,
+                Key.CONFIRMATION.each(risks)), true, status.servicesKnown(), this::give);
     }
 
     /** On one connection, by which fenced knows the failure that the word was given for. */

@@ -20,6 +20,7 @@ import org.quorate.fencing.TestReport;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.fence.Cman;
 
 /**
@@ -92,6 +93,6 @@ record DeviceStatus(String node, StatusCheck.Answer answer, OffVerdict verdict) 
     Effect effect() {
         String line = "the test of " + answer.device().name() + " for " + node + " "
                 + (passed() || failed() ? result() : "is not possible") + ": " + detail();
-        return failed() ? Effect.NONE.risking(line) : Effect.NONE.noting("Note: " + line);
+        return failed() ? Effect.NONE.risking(Key.FENCE_DEVICE, line) : Effect.NONE.noting("Note: " + line);
     }
 }

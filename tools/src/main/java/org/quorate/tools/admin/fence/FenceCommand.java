@@ -134,7 +134,7 @@ public final class FenceCommand {
         return DeviceStatus.allPassed(results) ? 0 : 1;
     }
 
-    @Command(name = "confirm", description = "Say that a failed node is off, when its fencing fails. It needs --force.")
+    @Command(name = "confirm", description = "Say that a failed node is off, when its fencing fails. It needs --yes.")
     int confirm(@Mixin ChangeOptions options, @Parameters(paramLabel = "NODE") String node,
             @Option(names = "--even-if-running", description = "Also if the node's cmand still answers.")
             boolean evenIfRunning)

@@ -26,6 +26,7 @@ import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.ChangeWatch;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.check.HealthReport;
@@ -90,7 +91,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 effect = effect.noting("Once the cluster has quorum, it may fence the nodes that are absent.");
             }
             for (String failure : missed.values()) {
-                effect = effect.risking(failure + ". A majority that starts without it fences it");
+                effect = effect.risking(Key.UNREACHED, failure + ". A majority that starts without it fences it");
             }
             var steps = options.steps();
             effect = effect.and(new NodeEffects(paths, targets.config(), steps).ofStart(idle, status));

@@ -11,6 +11,7 @@ import org.quorate.config.xml.Problem;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.remote.NodeDaemons;
@@ -74,7 +75,7 @@ public final class DestroyCommand implements Callable<Integer> {
         var effect = new Effect(List.of("The cluster software stops on " + String.join(", ", targets.names()) + ".",
                 "Each node moves cluster.conf, the keys and the cluster's records to /var/backups. The services' data,"
                         + " the logs and the packages stay."), stop.effect().services(), stop.effect().risks())
-                .risking("the cluster " + name + " would no longer exist");
+                .risking(Key.CONFIRMATION, "the cluster " + name + " would no longer exist");
         return new PlannedChange(effect, true, false, progress -> {
             stop.action().run(progress);
             steps.beginChanging();

@@ -3,6 +3,7 @@ package org.quorate.tools.admin.node;
 import java.io.IOException;
 import java.util.function.Predicate;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.remote.NodeStates;
 
 /** The effect of a stop on GFS2 and shared LVM, which cannot outlive dlmd. */
@@ -24,7 +25,8 @@ final class KernelStop {
         }
         var effect = Effect.NONE.noting("GFS2 and shared LVM stop on " + String.join(", ", nodes.locking())
                 + ", and processes that still use GFS2 there are killed.");
-        return nodes.frozen().isEmpty() ? effect : effect.risking("GFS2 or shared LVM waits for quorum or a fencing on "
+        return nodes.frozen().isEmpty() ? effect
+                : effect.risking(Key.FROZEN_FILES, "GFS2 or shared LVM waits for quorum or a fencing on "
                 + String.join(", ", nodes.frozen()) + ", so a stop would end in a reboot after 60 s");
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.tools.FenceNode;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
@@ -124,7 +125,7 @@ public final class NodeChanges {
         var effect = change.ofFile().and(effects.here(new NodePlan(status.has(node) ? List.of(node) : List.of(),
                 new Plan(change.next(), orders), joining, false)));
         effect = unreached.isEmpty() ? effect.noting(node + " stops, and loses the key and the cluster's records.")
-                : effect.risking(reached.getFirst().getValue().isForeign()
+                : effect.risking(Key.UNREACHED, reached.getFirst().getValue().isForeign()
                         ? unreached.getFirst() + ". That machine would be left as it is"
                         : node + " cannot be reached, and must never boot with its old files");
         return PlannedChange.of(effect, progress -> {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.Settings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +28,7 @@ public final class NodeCommand {
             Optional<String> altname) throws IOException, InterruptedException {
         var values = Settings.parse(words == null ? List.of() : words);
         return options.run(paths -> new NodeChanges(paths, options.steps())
-                .add(node, altname, values, options.isForced()));
+                .add(node, altname, values, options.overrides(Key.FENCE_DEVICE)));
     }
 
     @Command(name = "remove", description = "Stop a node, take its key away, and remove it from cluster.conf.")

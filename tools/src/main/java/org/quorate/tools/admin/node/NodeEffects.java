@@ -7,6 +7,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.admin.remote.NodeStates;
 import org.quorate.tools.admin.remote.NodeSteps;
@@ -28,7 +29,7 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
         return unforced(predict(new NodePlan(List.of(), update, List.of(node), false)));
     }
 
-    /** The effect of a start. That is how a cluster is repaired, so it needs no {@code --force} for being unknown. */
+    /** The effect of a start. That is how a cluster is repaired, so it is no objection that it is unknown. */
     Effect ofStart(List<String> nodes, ClusterStatus status) {
         var plan = NodePlan.start(nodes, false);
         if (status.servicesKnown()) {
@@ -38,7 +39,7 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
         if (!others.managing().isEmpty()) {
             return unforced(predictOn(others.managing().getFirst(), plan));
         } else if (!others.foreign().isEmpty()) {
-            return Effect.NONE.risking(others.unreached().get(others.foreign().getFirst())
+            return Effect.NONE.risking(Key.FOREIGN_NODE, others.unreached().get(others.foreign().getFirst())
                     + ". A cluster that starts without it may fence it");
         } else if (!others.unreached().isEmpty()) {
             return unforced(Preview.unknown("ssh does not reach " + String.join(", ", others.unreached().keySet())));

@@ -14,6 +14,7 @@ import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
@@ -57,11 +58,11 @@ final class InstanceOrders {
         var effect = Effect.NONE.noting(node + " stops its server, and replaces "
                 + database.resource().attribute("data", "") + " by a copy from " + primary + ".");
         if (target.lagBytes() < 0) {
-            effect = effect.risking("whatever only " + node + " has is lost, and it does not follow the primary ("
-                    + target.note() + ")");
+            effect = effect.risking(Key.DATA_LOSS, "whatever only " + node + " has is lost, and it does not follow the"
+                    + " primary (" + target.note() + ")");
         }
         if (target.canTakeOver() && instances.stream().filter(ClusterStatus.Instance::canTakeOver).count() == 1) {
-            effect = effect.risking("no replica could take over until the clone is complete");
+            effect = effect.risking(Key.LAST_REPLICA, "no replica could take over until the clone is complete");
         }
         return new PlannedChange(effect, true, false, progress -> {
             give(InstanceOrder.CLONE, target, progress);
@@ -89,8 +90,9 @@ final class InstanceOrders {
         if (cause != null) {
             effect = effect.noting("The last decision about " + typed + ": " + cause);
         }
-        return PlannedChange.of(effect.risking("the commits that " + node + " lacks are lost, since the other nodes"
-                + " are cloned from it").touching(Touched.ofServices(List.of(database.service()))), progress -> {
+        return PlannedChange.of(effect.risking(Key.DATA_LOSS, "the commits that " + node + " lacks are lost, since the"
+                + " other nodes are cloned from it")
+                .touching(Touched.ofServices(List.of(database.service()))), progress -> {
                     give(InstanceOrder.PROMOTE, target, progress);
                     progress.println("The order stands until there is a primary. To take it back, delete "
                             + database.resource().attribute("data", "") + "/quorate.promote on " + node + ".");

@@ -76,7 +76,7 @@ public final class PostgresCommand {
         return options.run(paths -> new InstanceOrders(Database.of(paths, service), options).cloneOn(node));
     }
 
-    @Command(name = "promote", description = "Make a copy the primary although it may lack commits. It needs --force.")
+    @Command(name = "promote", description = "Make a copy the primary although it may lack commits.")
     int promote(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(paramLabel = NODE) String node) throws IOException, InterruptedException {
         return options.run(paths -> new InstanceOrders(Database.of(paths, service), options).promote(node));

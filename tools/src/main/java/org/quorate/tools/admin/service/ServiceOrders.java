@@ -18,6 +18,7 @@ import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
 import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.Orders;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
@@ -89,8 +90,8 @@ public final class ServiceOrders {
                 .toList());
         // A wait would report the failed stop that the user knows of.
         return new PlannedChange(change.effect().meaningToStop(name.text()::equals)
-                .risking("only you can make sure that " + name + " has stopped, and it can run twice if it has not"),
-                true, false, change.action());
+                .risking(Key.CONFIRMATION, "only you can make sure that " + name + " has stopped, and it can run"
+                        + " twice if it has not"), true, false, change.action());
     }
 
     /** A start that does not wait for the nodes that may have newer data. */
@@ -99,7 +100,7 @@ public final class ServiceOrders {
             throw new WrongInput(name + " has no instances; leave out '--old-data'");
         }
         var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
-        return change.with(change.effect().risking("the data that only an absent node has would be lost"));
+        return change.with(change.effect().risking(Key.DATA_LOSS, "the data that only an absent node has would be lost"));
     }
 
     /** Restarts one instance, and the primary without a switchover. */

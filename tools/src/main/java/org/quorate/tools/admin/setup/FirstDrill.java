@@ -47,10 +47,10 @@ record FirstDrill(ClusterConfig config) {
         if (!isWanted(terminal, own)) {
             return 0;
         } else if (own.isPresent()) {
-            return NodeShell.runAtTerminal("exec " + COMMAND + " --force");
+            return NodeShell.runAtTerminal("exec " + COMMAND + " --yes");
         }
         // No login would outlast the drill, since it resets every node.
-        steps.change("Starting the drill", nodes.subList(0, 1), COMMAND + " --force --no-wait", "");
+        steps.change("Starting the drill", nodes.subList(0, 1), COMMAND + " --yes --no-wait", "");
         terminal.say("It goes on by itself; follow it with 'quorate drill --continue' on any node.");
         return 0;
     }

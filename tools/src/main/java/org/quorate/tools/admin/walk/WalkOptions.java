@@ -39,14 +39,14 @@ import picocli.CommandLine.Spec;
 public final class WalkOptions {
     /** For a node that is just joining, or a replica that is catching up. */
     private static final Duration FIRST_WAIT = Duration.ofSeconds(10);
-    private static final String UNCONFIRMED = "nothing was changed; confirm on a terminal, or add --force";
+    private static final String UNCONFIRMED = "nothing was changed; confirm on a terminal, or add --yes";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
     @Option(names = {"-n", "--dry-run"}, description = "Only print the plan.")
     private boolean dryRun;
-    @Option(names = "--force", description = "Go ahead without a question. It overrides no warning.")
-    private boolean force;
+    @Option(names = {"-y", "--yes", "--force"}, description = "Go ahead without a question. It overrides no warning.")
+    private boolean yes;
     @Option(names = "--node", paramLabel = "NODE", description = "Only this node; may be repeated.")
     private List<String> nodes = new ArrayList<>();
     @Option(names = "--abort", description = "End an unfinished drill or patch, and take back what it has changed.")
@@ -174,11 +174,11 @@ public final class WalkOptions {
             notes = planned.notes();
             var journal = journalOf(planned.steps());
             printPlan(journal, notes);
-            // With --force, the output may go to a log, and the command may hold a password.
-            if (!force && !request.command().isEmpty()) {
+            // With --yes, the output may go to a log, and the command may hold a password.
+            if (!yes && !request.command().isEmpty()) {
                 say("The command is: " + request.script());
             }
-            if (dryRun || !force) {
+            if (dryRun || !yes) {
                 new NodeOrders(active.paths(), journal).requireReachable();
             }
             var obstacle = new Patience(FIRST_WAIT).await(new Wellness(active.paths(), journal)::obstacle);
@@ -266,7 +266,7 @@ public final class WalkOptions {
     }
 
     private boolean isConfirmed() {
-        return force || Optional.ofNullable(System.console()).filter(Console::isTerminal)
+        return yes || Optional.ofNullable(System.console()).filter(Console::isTerminal)
                 .map(terminal -> terminal.readLine("Go ahead? [y/N] "))
                 .filter(answer -> answer.strip().matches("(?i)y|yes")).isPresent();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Objection.Key;
 
 class ChangeRunTest {
     private static final Effect.Service DB = new Effect.Service("service:db", true, true, List.of("db stops"));
@@ -24,6 +27,7 @@ class ChangeRunTest {
             "unknown", Effect.unknown("rgmanager does not answer"));
 
     private final StringWriter out = new StringWriter();
+    private Consent consent = Consent.NONE;
     private boolean undoes;
     private boolean together = true;
     /** How many of the next waits end with a failed service. */
@@ -69,7 +73,36 @@ class ChangeRunTest {
     @Test
     void aRefusalNamesOnlyTheServicesThatWereNotMeant() throws IOException, InterruptedException {
         assertThat(run(false, false, PlannedChange.of(EFFECTS.get("strands"), _ -> { })).message())
-                .contains("service:app would not run", "--force").doesNotContain("service:db");
+                .contains("service:app would not run", "--override service-down").doesNotContain("service:db");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # --yes | --override     | the end of the message
+        false   | margin         | sure; a slip; no majority. To go ahead, add --yes --override mistake,quorum
+        true    | margin         | because a slip; no majority. To go ahead, add --override mistake,quorum
+        true    | mistake        | because no majority. To go ahead, add --override quorum
+        false   | mistake,quorum | because sure. To go ahead, add --yes
+        true    | mistake,quorum | settled
+        """)
+    void eachAnswerCoversOnlyItsOwnObjection(boolean yes, String keys, String message) throws Exception {
+        consent = Consent.of(yes, List.of(keys.split(",")));
+        var effect = Effect.NONE.risking(Key.CONFIRMATION, "sure").risking(Key.MISTAKE, "a slip")
+                .risking(Key.QUORUM, "no majority");
+
+        assertThat(run(false, false, PlannedChange.of(effect, _ -> { })).message()).endsWith(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all", "confirmation", "''"})
+    void anUnknownKeyIsRefused(String word) {
+        assertThatIOException().isThrownBy(() -> Consent.of(true, List.of(word))).isInstanceOf(WrongInput.class);
+    }
+
+    @Test
+    void theManualExplainsEachKey() throws IOException {
+        assertThat(Files.readString(Path.of("../docs/man/quorate.md")))
+                .contains(Consent.words().stream().map(word -> "\n* `" + word + "`: ").toList());
     }
 
     @Test
@@ -96,7 +129,7 @@ class ChangeRunTest {
         var change = PlannedChange.of(effect, _ -> { });
 
         assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessageContaining("n2 is not ready");
-        assertThat(out.toString().lines()).containsExactly("Only with --force: db moves to n3");
+        assertThat(out.toString().lines()).containsExactly("Only with --override failure: db moves to n3");
     }
 
     @Test
@@ -200,7 +233,7 @@ class ChangeRunTest {
     private ChangeRun.End run(boolean dryRun, boolean force, PlannedChange change)
             throws IOException, InterruptedException {
         var progress = new PrintWriter(out, true);
-        var run = new ChangeRun(dryRun, force, undoes, Paths.ofSystem(), progress, together);
+        var run = new ChangeRun(dryRun, force ? Consent.ALL : consent, undoes, Paths.ofSystem(), progress, together);
         return run.run(change, Optional.of(_ -> new ChangeRun.Watch() {
             @Override
             public ChangeRun.End await() {
