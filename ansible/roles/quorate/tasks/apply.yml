@@ -7,11 +7,14 @@
   ansible.builtin.import_tasks: keep-services.yml
   when: _quorate_plan.has_commands
 
+# The template is meant to replace all services, although its config_version never grows.
 - name: Run quorate config apply
   ansible.builtin.command:
     argv: >-
       {{ ['quorate', 'config', 'apply', '-', '--json'] + _quorate_dry_run
-         + (['--force'] if quorate_force_config | bool else []) }}
+         + (['--force'] if quorate_force_config | bool else [])
+         + (['--override', 'later-changes'] if quorate_version is version('0.7.0', '>=')
+            and not (_quorate_dry_run and _quorate_plan.packages) else []) }}
     stdin: "{{ _quorate_config }}"
     stdin_add_newline: false
   when: _quorate_plan.has_commands

@@ -115,7 +115,7 @@ function CommandForm({ revision, report }: { revision: string; report: CommandRe
     <SubmitForm verb={t('Apply')} danger={report.result === 'refused'} onSubmit={apply}>
       <Report of={report} />
       <Input name="comment" label={t('Reason')} optional help={t('Shown in the history.')} />
-      <Check name="undo" label={t('Undo the change if a service fails')} />
+      <Check name="undo" label={t('Undo a failed change even if a service is replicated, or only late')} />
     </SubmitForm>
   );
 }

@@ -31,8 +31,8 @@ XML
       <content type="string"/>
     </parameter>
     <parameter name="startup_wait">
-      <longdesc lang="en">Seconds to wait until the server accepts connections. Allow time for crash
-        recovery.</longdesc>
+      <longdesc lang="en">Seconds to wait until the server accepts connections. The wait goes on while the server
+        reads or writes, as in a crash recovery.</longdesc>
       <shortdesc lang="en">Start-up timeout (seconds)</shortdesc>
       <content type="integer" default="30"/>
     </parameter>
@@ -43,6 +43,8 @@ XML
 }
 
 kind=mysql
+# A crash recovery that is cut short begins anew on the next node, and so does that after a shutdown that is killed.
+watches_progress=yes
 programs='mysqld mariadbd /usr/libexec/mysqld'
 
 validate() {

@@ -126,6 +126,33 @@ class ServerAgentsTest extends ServerAgentFixture {
         assertThat(node.agent(type, "start", Map.of("name", "../x")).status()).isEqualTo(2);
     }
 
+    /** The stand-in needs four times the agent's limits for its start and for its stop. */
+    @ParameterizedTest
+    @CsvSource({"head -c 100000 /dev/zero > $0.data, true", "echo waiting, false"})
+    void mysqlIsAwaitedWhileItMakesProgress(String work, boolean awaited) throws IOException {
+        var bin = Files.createDirectories(folder.resolve("stand-in/usr/sbin"));
+        Files.writeString(bin.resolve("mysqld"), """
+                #!/bin/bash
+                work() { for ((i = 0; i < 20; i++)); do %s; read -t 0.2 <> $0.fifo; done; }
+                mkfifo $0.fifo
+                trap 'work; : > $0.clean; exit' TERM
+                work
+                echo $$ > "${2#*=}"
+                while :; do read -t 0.2 <> $0.fifo; done
+                """.formatted(work));
+        Files.writeString(bin.resolve("mysqladmin"), "#!/bin/sh\n");
+        node.sh("chmod +x " + bin + "/*");
+        var attributes = Map.of("config_file", "/dev/null", "startup_wait", "1", "shutdown_wait", "1",
+                "listen_address", "10.9.9.1");
+        String root = folder + "/stand-in";
+
+        int started = node.agent("mysql", "start", attributes, "QUORATE_ROOT", root).status();
+        int stopped = node.agent("mysql", "stop", attributes, "QUORATE_ROOT", root).status();
+
+        assertThat(List.of(started, stopped)).containsExactly(awaited ? 0 : 1, 0);
+        assertThat(Files.exists(bin.resolve("mysqld.clean"))).isEqualTo(awaited);
+    }
+
     /** Runs functions that the agents share. */
     private String shell(String line, String service) {
         return Program.run(List.of("sh", "-c", ". " + Program.AGENTS + "/ocf-shellfuncs; . " + Program.AGENTS

@@ -66,7 +66,7 @@ class PausesTest extends OneCluster {
 
     private String apply(String conf) {
         draft(conf);
-        return exits(0, "quorate config apply /tmp/new.conf");
+        return exits(0, "quorate config apply /tmp/new.conf --override later-changes");
     }
 
     private Blade node(int number) {
@@ -131,7 +131,7 @@ class PausesTest extends OneCluster {
         String unfenced = " stop_failure=\"fence\"";
         apply(conf("", "").replace(unfenced, "").replace("'web'", "'old'"));
         sh(node(3), "clusvcadm -e old && : > /run/app.stuck");
-        assertThat(exits(1, "quorate service remove old")).contains("stop on script");
+        assertThat(exits(1, "quorate service remove old --no-undo")).contains("stop on script");
         assertThat(exits(0, "quorate status")).contains("old was removed", "Its stop has failed");
 
         sh(node(3), "rm /run/app.stuck");

@@ -149,11 +149,13 @@ class QuorateCommandTest extends OneCluster {
         cluster.nodes().forEach(node -> sh(node, """
                 printf '#!/bin/sh\\n[ $1 = stop ] || { echo no licence; exit 1; }' > /etc/bad; chmod +x /etc/bad"""));
 
-        assertThat(exits(1, "quorate service add shop script name=bad file=/etc/bad --undo-on-failure"))
+        assertThat(exits(1, "quorate service add shop script name=bad file=/etc/bad"))
                 .contains("no licence", "the change was undone");
         assertThat(cluster.owner()).isPresent();
-        assertThat(exits(1, "quorate service add test script file=/etc/bad"))
+        assertThat(exits(1, "quorate service add test script file=/etc/bad --no-undo"))
                 .contains("no licence", "run: quorate config rollback ");
+        assertThat(exits(4, "quorate config apply /etc/template --yes"))
+                .contains("would remove service:test", "--override later-changes");
         exits(0, "quorate service set shop recovery=relocate && quorate service restart shop");
     }
 

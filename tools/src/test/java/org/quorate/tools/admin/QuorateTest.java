@@ -89,7 +89,8 @@ class QuorateTest {
         stauts                                          | did you mean "status"?
         service stpo web                                | did you mean "stop"?
         node drain a --dryrun                           | did you mean "--dry-run"?
-        node patch apt-get -y upgrade                   | put '--' before the command to run
+        node patch apt-get -q upgrade                   | put '--' before the command to run
+        node patch apt-get -y upgrade                   | the command follows '--'
         service                                         | name one of its commands: accept-disk, add,
         help servcie                                    | did you mean "service"?
         service ban web a --for soon                    | '--for' takes a time

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.Objection.Key;
@@ -47,8 +48,11 @@ public final class ChangeOptions {
     @Option(names = "--timeout", paramLabel = "TIME", description = "The limit of that wait; 10m by default.")
     private Optional<String> timeout = Optional.empty();
 
-    @Option(names = "--undo-on-failure", description = "Take the change back if a service fails, or at that limit.")
+    @Option(names = "--undo-on-failure", description = "Also take the change back at that limit, or with replicas.")
     private boolean undoes;
+
+    @Option(names = "--no-undo", description = "Keep the change if a service fails; by default it is taken back.")
+    private boolean noUndo;
 
     /** Makes the change, or says why it cannot. */
     @FunctionalInterface
@@ -122,12 +126,16 @@ public final class ChangeOptions {
         if (undoes && noWait) {
             throw new WrongInput("'--undo-on-failure' has to wait for the result; leave out '--no-wait'");
         }
+        if (undoes && noUndo) {
+            throw new WrongInput("give either '--undo-on-failure' or '--no-undo'");
+        }
         var planned = planner.plan(paths);
         var change = SilentNodes.read(paths).objectTo(planned);
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }
-        var run = new ChangeRun(dryRun, consent, undoes, paths, progress(), json || Display.alsoShowsErrors());
+        var run = new ChangeRun(dryRun, consent, undoing(change, paths), paths, progress(),
+                json || Display.alsoShowsErrors());
         var end = run.run(recorded(change, paths), noWait ? Optional.empty()
                 : Optional.of(touched -> new ChangeWatch(paths, wait, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() == 0) {
@@ -140,6 +148,22 @@ public final class ChangeOptions {
             spec.commandLine().getOut().flush();
         }
         return end.result().exitStatus();
+    }
+
+    private Undoing undoing(PlannedChange change, Paths paths) {
+        if (undoes) {
+            return Undoing.ALWAYS;
+        }
+        return noUndo || noWait || dryRun || change.undo().isEmpty() ? Undoing.NEVER : status(paths)
+                .<Undoing>map(before -> new Undoing.IfSafe(before, () -> status(paths))).orElse(Undoing.NEVER);
+    }
+
+    private static Optional<ClusterStatus> status(Paths paths) {
+        try {
+            return Optional.of(ActiveConfig.read(paths).status());
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
     }
 
     /** Makes a change enter the record of events if the gate lets it act. */

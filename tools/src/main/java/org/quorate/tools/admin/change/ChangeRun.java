@@ -18,7 +18,7 @@ import org.quorate.tools.cli.Table;
  *
  * @param together whether the reader of {@code progress} also gets the refusal, whose reasons are then not repeated
  */
-record ChangeRun(boolean dryRun, Consent consent, boolean undoes, Paths paths, PrintWriter progress,
+record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, PrintWriter progress,
         boolean together) {
     /** How a run has ended. Any failure but that of a service is an {@link IOException} instead. */
     enum Result {
@@ -96,8 +96,19 @@ record ChangeRun(boolean dryRun, Consent consent, boolean undoes, Paths paths, P
         } else if (end.wayBack(change).isEmpty()) {
             return new End(end.result(), end.message() + "; 'quorate status' says what to do");
         }
-        return undoes ? undo(change, end, watching)
-                : new End(end.result(), end.message() + "; to undo the change, run: " + change.undo().get().command());
+        var kept = new End(end.result(),
+                end.message() + "; to undo the change, run: " + change.undo().get().command());
+        return switch (undoing) {
+            case Undoing.Never() -> kept;
+            case Undoing.Always() -> undo(change, end, Consent.ALL, watching);
+            // What is only late may be a long recovery, which a stop would begin anew.
+            case Undoing.IfSafe _ when end.result() != Result.FAILED -> kept;
+            case Undoing.IfSafe rule -> {
+                var obstacle = rule.obstacle(effect.touched());
+                obstacle.ifPresent(why -> progress.println("Nothing is undone, because " + why + "."));
+                yield obstacle.isPresent() ? kept : undo(change, end, Undoing.IfSafe.CONSENT, watching);
+            }
+        };
     }
 
     private void print(List<String> lines) {
@@ -129,7 +140,7 @@ record ChangeRun(boolean dryRun, Consent consent, boolean undoes, Paths paths, P
         }
         var found = change.goal().look();
         if (found.filter(now -> !now.untouched()).isEmpty()) {
-            if (undoes && change.undo().isPresent()) {
+            if (undoing instanceof Undoing.Always && change.undo().isPresent()) {
                 progress.println("Nothing is undone, because " + found.map(now -> now.words() + " as before.")
                         .orElse("the order itself has failed; 'quorate status' shows what it has left."));
             }
@@ -146,15 +157,19 @@ record ChangeRun(boolean dryRun, Consent consent, boolean undoes, Paths paths, P
         return change.goal().look().map(now -> lead + now.words()).orElse("");
     }
 
-    /** The way back meets no objection: it may bring back warnings that the cluster had before. */
-    private End undo(PlannedChange change, End failure, Optional<Function<Touched, Watch>> watching)
+    private End undo(PlannedChange change, End failure, Consent given, Optional<Function<Touched, Watch>> watching)
             throws InterruptedException {
         var undo = change.undo().orElseThrow();
         progress.println("Undoing the change: " + undo.command());
         End end;
         try {
             var back = undo.planner().plan(paths);
-            end = new ChangeRun(false, Consent.ALL, false, paths, progress, together)
+            var harm = given.unanswered(back.effect());
+            if (!harm.isEmpty()) {
+                return new End(Result.FAILED, failure.message() + "; the change was not undone, because "
+                        + harm.getFirst().text() + "; to undo it, run: " + undo.command());
+            }
+            end = new ChangeRun(false, given, Undoing.NEVER, paths, progress, together)
                     .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action())
                             .aimingAt(back.goal()), watching);
         } catch (IOException failed) {

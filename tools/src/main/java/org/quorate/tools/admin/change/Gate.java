@@ -22,7 +22,7 @@ public record Gate(Paths paths, SettleWait settle) {
     }
 
     private void carryOut(PlannedChange change) throws IOException, InterruptedException {
-        var end = new ChangeRun(false, Consent.NONE, false, paths, new PrintWriter(Writer.nullWriter()), true)
+        var end = new ChangeRun(false, Consent.NONE, Undoing.NEVER, paths, new PrintWriter(Writer.nullWriter()), true)
                 .run(new PlannedChange(change.effect(), change.changes(), change.settles(), change.action()),
                         Optional.of(touched -> new ChangeWatch(paths, settle, touched, Clock.MONOTONIC.now())));
         if (end.result().exitStatus() != 0) {

@@ -57,7 +57,7 @@ public final class ConfigCommand {
 
     @Command(name = "apply", description = "Make a file the next version, unless it is the active one.")
     int apply(@Mixin ChangeOptions options,
-            @Parameters(paramLabel = "FILE", description = "Its config_version is ignored; - is standard input.")
+            @Parameters(paramLabel = "FILE", description = "It gets the next config_version; - is standard input.")
             String file,
             @Option(names = "--if-version", paramLabel = "VERSION", description = "Fail unless this one is active.")
             Optional<Integer> base,
@@ -69,7 +69,7 @@ public final class ConfigCommand {
             if (base.isPresent()) {
                 EditSession.requireVersion(active, base.get());
             }
-            return template.plan(active, comment);
+            return template.plan(active, comment, base.isPresent());
         });
     }
 

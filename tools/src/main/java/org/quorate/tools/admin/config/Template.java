@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.cli.ShortList;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
@@ -17,6 +19,7 @@ import org.quorate.config.xml.Setting;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
@@ -48,16 +51,23 @@ record Template(String name, byte[] bytes) {
         return new Draft(CopyMark.remove(bytes));
     }
 
-    /** The update to this file. The comment is for the history. */
-    PlannedChange plan(ActiveConfig active, Optional<String> comment) throws IOException {
+    /**
+     * The update to this file. The comment is for the history.
+     *
+     * @param current whether the user has named the active version, and so knows it
+     */
+    PlannedChange plan(ActiveConfig active, Optional<String> comment, boolean current) throws IOException {
         requireRealValues(active.config());
         var next = over(active.config(), System.currentTimeMillis());
         var copied = copiedVersion(active.draft().bytes(), active.config().version());
         var identity = copied.flatMap(this::identity);
         var change = new ConfigChange(active, next, comment.orElse("quorate config apply") + identity.orElse(""),
                 Optional.of(name)).plan();
-        if (copied.isEmpty() || !change.changes()) {
+        if (!change.changes()) {
             return change;
+        } else if (copied.isEmpty()) {
+            return removalByOldCopy(active.config()).filter(_ -> !current)
+                    .map(why -> change.with(change.effect().risking(Key.LATER_CHANGES, why))).orElse(change);
         }
         String self = active.status().node();
         var stored = new StoredVersions(active.paths());
@@ -66,6 +76,19 @@ record Template(String name, byte[] bytes) {
                         one -> one.node().equals(self) && identity.filter(one.how()::endsWith).isPresent(),
                         active.config())
                 .map(why -> change.with(change.effect().risking(Key.LATER_CHANGES, name + " " + why))).orElse(change);
+    }
+
+    /** A file without a {@link CopyMark} shows its age only by its version. */
+    Optional<String> removalByOldCopy(ClusterConfig active) throws WrongInput {
+        var names = draft().names();
+        int version = ClusterConfig.despiteErrors(names.root()).version();
+        var kept = names.serviceElements().map(Names::nameOf).toList();
+        var removed = new Names(active.root()).serviceElements().map(Names::nameOf).filter(one -> !kept.contains(one))
+                .map(ServiceName::text).toList();
+        return version >= active.version() || removed.isEmpty() ? Optional.empty()
+                : Optional.of(name + " has version " + version + ", which is older than the active " + active.version()
+                        + ", and would remove " + ShortList.ofServices(removed)
+                        + "; edit a new copy from 'quorate config show'");
     }
 
     /** The words by which the history remembers this copy. One pipe cannot be told from another. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 
@@ -28,7 +29,7 @@ class ChangeRunTest {
 
     private final StringWriter out = new StringWriter();
     private Consent consent = Consent.NONE;
-    private boolean undoes;
+    private Undoing undoing = Undoing.NEVER;
     private boolean together = true;
     /** How many of the next waits end with a failed service. */
     private int failures;
@@ -155,7 +156,7 @@ class ChangeRunTest {
         """)
     void aFailedServiceEndsTheRunWithTheWayBack(boolean orderFails, boolean undo, int failing, ChangeRun.Result result,
             String message) throws IOException, InterruptedException {
-        undoes = undo;
+        undoing = undo ? Undoing.ALWAYS : Undoing.NEVER;
         failures = failing;
         var change = PlannedChange.of(EFFECTS.get("meant"), _ -> {
             if (orderFails) {
@@ -182,7 +183,7 @@ class ChangeRunTest {
         """)
     void aMoveThatEndsOnAThirdNodeHasFailed(boolean orderFails, boolean undo, boolean homeIsUp, ChangeRun.Result result,
             String message) throws IOException, InterruptedException {
-        undoes = undo;
+        undoing = undo ? Undoing.ALWAYS : Undoing.NEVER;
         var change = move(orderFails, new PlannedChange.Whereabouts(false, false, false, "db runs on n3"), homeIsUp);
 
         var end = run(false, false, change);
@@ -193,9 +194,34 @@ class ChangeRunTest {
                 .isEqualTo(result == ChangeRun.Result.UNDONE);
     }
 
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # state before | replicated | the way back risks | result | because
+        started        | false      | MISTAKE            | UNDONE | an old slip is no harm
+        started        | true       | MISTAKE            | FAILED | the replicas may have moved on
+        stopped        | false      | MISTAKE            | FAILED | it is a step of a repair
+        started        | false      | DATA_LOSS          | FAILED | the way back would lose data
+        """)
+    void byDefaultAFailureIsUndoneWhereThatIsSafe(String state, boolean replicated, Key risk, ChangeRun.Result result,
+            String because) throws Exception {
+        var none = ClusterStatus.stopped(List.of());
+        var node = new ClusterStatus.Node("n1", 1, 1, "member", true, false, 1, 0, 0, List.of());
+        var status = new ClusterStatus("c", "n1", 1, none.quorum(), List.of(node), true, false,
+                List.of(new ClusterStatus.Service("service:db", state, "n1", "", 0, 0, false, false)),
+                replicated ? List.of(new ClusterStatus.Instance("service:db", "n1", "started", "", "", "", true, 0))
+                        : List.of(), none.evidence());
+        undoing = new Undoing.IfSafe(status, () -> Optional.of(status));
+        failures = 1;
+        var change = PlannedChange.of(EFFECTS.get("meant"), _ -> { }).undoneBy(_ -> PlannedChange
+                .of(Effect.NONE.risking(risk, "a risk"), progress -> progress.println("goes back")), "back");
+
+        assertThat(run(false, false, change).result()).as(because).isEqualTo(result);
+        assertThat(out.toString().contains("goes back")).isEqualTo(result == ChangeRun.Result.UNDONE);
+    }
+
     @Test
     void aRefusedMoveSaysWhyNothingIsUndone() {
-        undoes = true;
+        undoing = Undoing.ALWAYS;
         var change = move(true, new PlannedChange.Whereabouts(false, true, false, "db runs on n1"), true);
 
         assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessage("n2 has left");
@@ -233,7 +259,8 @@ class ChangeRunTest {
     private ChangeRun.End run(boolean dryRun, boolean force, PlannedChange change)
             throws IOException, InterruptedException {
         var progress = new PrintWriter(out, true);
-        var run = new ChangeRun(dryRun, force ? Consent.ALL : consent, undoes, Paths.ofSystem(), progress, together);
+        var run = new ChangeRun(dryRun, force ? Consent.ALL : consent, undoing, Paths.ofSystem(), progress,
+                together);
         return run.run(change, Optional.of(_ -> new ChangeRun.Watch() {
             @Override
             public ChangeRun.End await() {

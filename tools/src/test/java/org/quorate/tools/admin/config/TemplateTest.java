@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.ClusterConfig;
 import org.quorate.tools.admin.change.Draft;
@@ -57,6 +58,19 @@ class TemplateTest {
         assertThatThrownBy(() -> new Template("file", pasted.getBytes(UTF_8)).requireRealValues(active))
                 .hasMessageStartingWith("file:3: hidden-1 is a placeholder");
         new Template("file", pasted.replace("n1", "hidden-1").getBytes(UTF_8)).requireRealValues(active);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '', true", "2, '', false", "1, <service name=\"web\"/>, false"})
+    void anOldCopyRemovesNoServiceUnasked(int version, String services, boolean objects) throws WrongInput {
+        String form = FILE.replace("config_version=\"1", "config_version=\"%d")
+                .replace("</cluster>", "<rm>%s</rm></cluster>");
+        var active = ClusterConfig.despiteErrors(
+                new Draft(form.formatted(2, "<service name='web'/>").getBytes(UTF_8)).names().root());
+
+        var why = new Template("file", form.formatted(version, services).getBytes(UTF_8)).removalByOldCopy(active);
+
+        assertThat(why.orElse("")).matches(objects ? "file has version 1.*would remove service:web;.*" : "");
     }
 
     @Test
