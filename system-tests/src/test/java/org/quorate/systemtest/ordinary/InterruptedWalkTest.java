@@ -220,6 +220,12 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void theReportNamesTheKernelAfterAReboot() {
+        assertThat(quorate(1, 0, "node patch --node node3 --reboot --hold 1 --yes"))
+                .contains("node3 runs kernel " + sh(node(3), "uname -r").strip());
+    }
+
+    @Test
     void nodesWithoutWorkAreSkippedAndOnlyANeededRebootIsMade() {
         var boots = cluster.boots();
         sh(node(3), "touch /var/outdated");

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.WatchdogConfig;
@@ -19,6 +20,7 @@ import org.quorate.whatif.Prediction;
 /** Takes one step that fences or reboots a node, by carrying out the effects of its {@link ResetStep}. */
 final class NodeResets {
     static final String BY_COMMAND = "the command has rebooted the node";
+    private static final Duration KERNEL_WAIT = Duration.ofSeconds(20);
 
     private final StepContext context;
     private final WalkStep step;
@@ -45,7 +47,7 @@ final class NodeResets {
     Walk.Taken take() throws IOException, InterruptedException, Walk.Elsewhere {
         if (step.kind() == WalkStep.Kind.REBOOT && !context.hasBegun()) {
             if (isRebootedByCommand()) {
-                return Walk.Taken.skipped(BY_COMMAND);
+                return Walk.Taken.skipped(BY_COMMAND + kernel().map(words -> "; " + words).orElse(""));
             } else if (context.terms().asksReboot() && !new NodeCommands(context).holds("reboot-if")) {
                 return Walk.Taken.skipped(node + " needs no reboot");
             }
@@ -63,8 +65,21 @@ final class NodeResets {
         } finally {
             release();
         }
+        if (step.kind() == WalkStep.Kind.REBOOT) {
+            return Walk.Taken.passed(kernel().orElse(""));
+        }
         return Walk.Taken.passed(step.kind() == WalkStep.Kind.CRASH && prediction.isPresent()
                 ? new CrashOutcome(context).compare(prediction.get()) : "");
+    }
+
+    /** Shows whether a kernel update has taken effect. The reboot has passed even if the node does not tell. */
+    private Optional<String> kernel() throws InterruptedException {
+        try {
+            return Optional.of(turns.take("kernel", KERNEL_WAIT)).filter(answer -> answer.is("0"))
+                    .map(answer -> node + " runs kernel " + answer.text());
+        } catch (IOException silent) {
+            return Optional.of("the kernel of " + node + " is unknown: " + silent.getMessage());
+        }
     }
 
     private boolean isRebootedByCommand() throws IOException {
