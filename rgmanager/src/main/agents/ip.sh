@@ -241,6 +241,13 @@ is_primary() {
     [ -n "$primary" ] && [ ! -s "$records/ip-$wanted.held" ] && whose="this node's own address on $holder"
 }
 
+# is_broadcast: whether the kernel takes the address for that of a whole network, so that no client could connect to
+# it. Such an address is odd, which spares half of all starts the question.
+is_broadcast() {
+    case $address in *:*) return 1 ;; *.3 | *.7 | *.[1-9]*[13579]) ;; *) return 1 ;; esac
+    [ -n "$(ip -4 route show table local type broadcast "$address" 2> /dev/null)" ]
+}
+
 # mark_held: records that the address is a service's. It costs no process, and neither does emptying the mark.
 mark_held() {
     [ ! -s "$records/ip-$wanted.held" ] || return 0
@@ -272,6 +279,8 @@ check_needs() {
         return 0
     elif is_primary; then
         report essential "ip \"$OCF_RESKEY_address\" has the primary address of $holder on $(uname -n)"
+    elif is_broadcast; then
+        report essential "ip \"$OCF_RESKEY_address\" has the broadcast address of a network of $(uname -n)"
     elif [ -z "$device" ]; then
         report network "no interface that is up is in the network of $address"
     elif ! link_suffices "$device" 2> /dev/null; then
@@ -283,6 +292,10 @@ start() {
     equipped || return "$OCF_ERR_INSTALLED"
     survey || return "$OCF_ERR_GENERIC"
     refuse_essential
+    if is_broadcast; then
+        ocf_log err "$address is the broadcast address of its network; choose another"
+        return "$OCF_ERR_CONFIGURED"
+    fi
     if [ -n "$holder" ]; then
         mark_held
         link_suffices "$holder" || return "$OCF_ERR_GENERIC"

@@ -7,11 +7,12 @@ import org.quorate.system.InitLayout;
 
 /** The directories, units and init scripts that are essential on every node. ocf-shellfuncs has the same lists. */
 public final class SystemNames {
-    /** A mount on one of these hides the operating system or the cluster's own files. */
+    /** A mount on one of these hides the operating system, the cluster's own files, or root's keys for ssh. */
     public static final List<String> DIRECTORIES = List.of("/", "/usr", "/var", "/etc", "/boot", "/boot/efi", "/bin",
             "/sbin", "/lib", "/lib64", "/dev", "/proc", "/sys", "/run", "/usr/bin", "/usr/sbin", "/usr/lib",
             "/usr/lib64", "/usr/share", "/var/lib", "/var/log", "/var/run", "/etc/cluster", "/run/cluster",
-            "/var/run/cluster", "/var/lib/cluster", "/var/log/cluster", "/usr/lib/quorate", "/usr/share/cluster");
+            "/var/run/cluster", "/var/lib/cluster", "/var/log/cluster", "/usr/lib/quorate", "/usr/share/cluster",
+            "/root");
     /** Without a suffix. luci and the arbiter are absent: no node needs them locally, so they may fail over. */
     public static final List<String> CLUSTER_UNITS = List.of("ccsd", "cman", "cmand", "dlm", "dlmd", "fenced",
             "qdiskd", "rgmanager", "ricci", "quorate", "quorate-rejoin", "quorate-services", "fence_check");

@@ -268,6 +268,15 @@ class IpAgentTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"10.7.0.255", "10.7.0.255/24"})
+    void refusesTheBroadcastAddress(String address) {
+        assertThat(agent("ready", address).output()).contains("essential ip", "broadcast address");
+        assertThat(agent("start", address).status()).isEqualTo(6);
+        assertThat(agent("stop", address).status()).isZero();
+        assertThat(agent("ready", "10.7.0.127").output()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"10.7.0.70/24", "10.70.0.1/24", "fd07::70/64", "fd70::1/64"})
     void adoptsAndRemovesAnAddressThatWasAddedByHand(String address, @TempDir Path root) {
         node.sh("ip addr add " + address + " dev here");

@@ -56,7 +56,25 @@ class OpenFirewallTest {
             machines.sh(node, reload);
             assertThat(passes(machines, 21064)).isTrue();
             assertThat(passes(machines, 21065)).isFalse();
+
+            opensTheKernelsPortOnlyToNodes(machines, reload);
         }
+    }
+
+    private static void opensTheKernelsPortOnlyToNodes(Machines machines, String reload) {
+        String open = """
+                echo '<cluster name="c" config_version="1"><clusternodes><clusternode name="192.168.100.21" nodeid="1"/>
+                  <clusternode name="%s" nodeid="2"/></clusternodes><rm><resources>
+                  <clusterfs name="f" device="/dev/sdb" mountpoint="/srv/f" fstype="gfs2"/></resources>
+                  <service name="s"><clusterfs ref="f"/></service></rm></cluster>' > /etc/cluster/cluster.conf &&
+                quorate open-firewall &&\s""" + reload;
+        machines.sh(machines.machine(1), open.formatted("192.168.100.22"));
+        assertThat(passes(machines, 21065)).isFalse();
+
+        String client = machines.site().client().run(Duration.ofMinutes(1), "ip", "route", "get", "192.168.100.21")
+                .text().replaceFirst("(?s).* src (\\S+).*", "$1");
+        machines.sh(machines.machine(1), open.formatted(client));
+        assertThat(passes(machines, 21065)).isTrue();
     }
 
     /** Nothing listens, so the kernel refuses a connection that the firewall lets pass. */

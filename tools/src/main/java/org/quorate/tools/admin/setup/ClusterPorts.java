@@ -6,6 +6,7 @@ import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.dlm.DlmProtocol;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
+import org.quorate.tools.admin.remote.NodeShell;
 
 /** The ports between the nodes, each in the form {@code 5405/udp}. */
 final class ClusterPorts {
@@ -21,8 +22,10 @@ final class ClusterPorts {
                 CcsProtocol.PORT + "/tcp");
     }
 
-    static List<String> all(ClusterConfig config) {
-        var kernel = KernelLocking.of(config).wanted() ? List.of(KernelLocking.PORT + "/tcp") : List.<String>of();
+    /** All ports. The kernel's authenticates nobody, so it comes once for each sender, as {@code 21065/tcp@node1}. */
+    static List<String> toOpen(ClusterConfig config) {
+        var kernel = config.nodeNames().stream().filter(_ -> KernelLocking.of(config).wanted())
+                .map(node -> NodeShell.quoted(KernelLocking.PORT + "/tcp@" + node)).sorted().toList();
         return Stream.of(needed(config), List.of(CcsProtocol.DISCOVERY_PORT + "/udp"), kernel).flatMap(List::stream)
                 .toList();
     }

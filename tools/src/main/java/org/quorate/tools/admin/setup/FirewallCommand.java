@@ -44,7 +44,7 @@ public final class FirewallCommand implements Callable<Integer> {
         try {
             for (String node : nodes.isEmpty() && arbiter.isEmpty() ? List.of("localhost") : nodes) {
                 ClusterPlan.requireHostName(node);
-                ports.put(node, String.join(" ", ClusterPorts.all(configuration())) + PROTOCOLS);
+                ports.put(node, String.join(" ", ClusterPorts.toOpen(configuration())) + PROTOCOLS);
             }
             arbiter.map(SetupCommand::address).ifPresent(one -> ports.putIfAbsent(one.host(), one.port() + "/tcp"));
         } catch (IllegalArgumentException wrong) {

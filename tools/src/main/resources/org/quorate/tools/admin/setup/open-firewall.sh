@@ -1,17 +1,39 @@
 # shellcheck shell=sh
 # Opens this machine's firewall, now and at boot, and says in one line what it did. Each argument is a port such as
-# 5405/udp, or a protocol such as igmp.
+# 5405/udp, a port for one sender such as 21065/tcp@node1, or a protocol such as igmp.
 set -eu
+
+# split PORT: sets number, protocol and sender.
+split() {
+    number=${1%%/*} protocol=${1#*/} sender=${1#*@}
+    protocol=${protocol%@*}
+}
+
+# resolve WHAT...: prints them, with each address of a sender in place of its name.
+resolve() {
+    for what; do
+        case $what in *@*) ;; *) echo "$what"; continue ;; esac
+        getent ahosts "${what#*@}" | sed "s, .*,,; s,^,${what%@*}@," | sort -u | grep . ||
+            { echo "${what#*@} does not resolve; correct /etc/hosts or DNS" >&2; exit 1; }
+    done
+}
 
 # Every active zone, because the cluster's links may be in any. A reload would drop other rules that are not saved.
 open_firewalld() {
     zones=$({ firewall-cmd --get-default-zone; firewall-cmd --get-active-zones; } | grep -o '^[^ ]*' | sort -u)
-    ports=$(printf -- '--add-port=%s\n' "$@" | grep /)
+    ports=$(printf -- '--add-port=%s\n' "$@" | grep / | grep -v @)
     protocols=$(printf -- '--add-protocol=%s\n' "$@" | grep -v / || :)
     for zone in $zones; do
         for options in "$ports" ${protocols:+"$protocols"}; do
             firewall-cmd --permanent --zone="$zone" $options > /dev/null
             firewall-cmd --zone="$zone" $options > /dev/null
+        done
+        for what; do
+            case $what in *@*:*) family=ipv6 ;; *@*) family=ipv4 ;; *) continue ;; esac
+            split "$what"
+            rule="rule family=$family source address=$sender port port=$number protocol=$protocol accept"
+            firewall-cmd --permanent --zone="$zone" --add-rich-rule="$rule" > /dev/null
+            firewall-cmd --zone="$zone" --add-rich-rule="$rule" > /dev/null
         done
     done
     echo "opened in firewalld's zones $(echo "$zones" | paste -s -d ' ')"
@@ -19,7 +41,11 @@ open_firewalld() {
 
 open_ufw() {
     for port; do
-        case $port in */*) ufw allow "$port" > /dev/null ;; esac
+        split "$port"
+        case $port in
+            *@*) ufw allow from "$sender" to any port "$number" proto "$protocol" > /dev/null ;;
+            */*) ufw allow "$port" > /dev/null ;;
+        esac
     done
     echo 'opened in ufw'
 }
@@ -53,7 +79,16 @@ nft_rules() (
     chain=$1
     shift
     for what; do
-        case $what in */*) match="${what#*/} dport ${what%/*}" ;; *) match="meta l4proto $what" ;; esac
+        split "$what"
+        # A table of one family takes no address of the other.
+        case "${chain%% *} $what" in
+            'ip '*@*:*) continue ;;
+            *@*:*) match="ip6 saddr $sender $protocol dport $number" ;;
+            'ip6 '*@*) continue ;;
+            *@*) match="ip saddr $sender $protocol dport $number" ;;
+            */*) match="$protocol dport $number" ;;
+            *) match="meta l4proto $what" ;;
+        esac
         echo "insert rule $chain $match accept comment \"quorate $what\""
     done
 )
@@ -78,6 +113,8 @@ add_nft_rule() {
 }
 
 [ "$(id -u)" = 0 ] || { echo 'only root may change the firewall; run the command with sudo' >&2; exit 1; }
+resolved=$(resolve "$@")
+set -- $resolved
 if firewall-cmd --state > /dev/null 2>&1; then
     open_firewalld "$@"
 elif ufw status 2> /dev/null | grep -qx 'Status: active'; then
