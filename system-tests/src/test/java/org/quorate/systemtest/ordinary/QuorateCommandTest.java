@@ -300,7 +300,7 @@ class QuorateCommandTest extends OneCluster {
     void aWrongFencePasswordNeedsForceAndThenAConfirmation() {
         assertThat(exits(0, "quorate fence list; quorate fence test node2")).contains("blade=2", "passed")
                 .doesNotContain("PASSW0RD");
-        assertThat(exits(2, "quorate fence confirm node2 --force")).contains("is a member");
+        assertThat(exits(2, "quorate fence confirm node2 --yes")).contains("is a member");
         String wrong = "echo hunter2 > /run/secret; quorate fence set switch -p /run/secret";
         assertThat(exits(4, wrong)).contains("the test of switch for node2 failed").doesNotContain("hunter2");
         exits(0, "clusvcadm -r shop -m node2; " + wrong + " --force");
@@ -312,7 +312,7 @@ class QuorateCommandTest extends OneCluster {
         exits(4, "quorate fence confirm node2");
         assertThat(exits(0, "quorate status --full")).containsPattern("script:job +unknown");
         assertThat(cluster.owner()).isEmpty();
-        exits(0, "quorate fence confirm node2 --force");
+        exits(0, "quorate fence confirm node2 --yes");
         assertThat(cluster.owner()).isPresent();
         exits(0, "quorate fence set switch password=PASSW0RD");
         lost.powerOn();

@@ -33,7 +33,8 @@ class TypedInputUnitsTest {
     private static void readsSettings(Machines nodes, Blade node) {
         nodes.sh(node, """
                 set -e
-                printf '\\357\\273\\277# \\312\\375\\r\\nexport QUORATE_JAVA_OPTS=-Xmx300m # x\\r\\n' > /etc/default/rgmanager
+                printf '\\357\\273\\277# \\312\\375\\r\\nexport QUORATE_JAVA_OPTS=-Xmx300m # x\\r\\n' \
+                    > /etc/default/rgmanager
                 printf 'FENCE_JOIN=on\\302\\240\\r\\n' > /etc/default/fenced
                 mkdir /run/systemd/system/cmand.service.d
                 printf '[Service]\\nStandardError=append:/run/said\\n' > /run/systemd/system/cmand.service.d/said.conf

@@ -100,7 +100,8 @@ public final class ServiceOrders {
             throw new WrongInput(name + " has no instances; leave out '--old-data'");
         }
         var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
-        return change.with(change.effect().risking(Key.DATA_LOSS, "the data that only an absent node has would be lost"));
+        return change.with(change.effect()
+                .risking(Key.DATA_LOSS, "the data that only an absent node has would be lost"));
     }
 
     /** Restarts one instance, and the primary without a switchover. */
