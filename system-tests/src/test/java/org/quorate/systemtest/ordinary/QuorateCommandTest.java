@@ -157,6 +157,7 @@ class QuorateCommandTest extends OneCluster {
         assertThat(exits(4, "quorate config apply /etc/template --yes"))
                 .contains("would remove service:test", "--override later-changes");
         exits(0, "quorate service set shop recovery=relocate && quorate service restart shop");
+        exits(0, "quorate service clear shop");
     }
 
     @Test
