@@ -56,6 +56,8 @@ class HardenedStartTest {
                 .isEqualTo("0077\nbash\npermitrootlogin no\n");
 
         aFailedStartPrintsOnlyItsCause();
+        // The site turns ricci off, which a real node does not.
+        machines.everywhere("rm /etc/default/cman");
 
         follow("34567");
 
