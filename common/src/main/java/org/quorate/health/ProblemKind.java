@@ -152,6 +152,8 @@ public enum ProblemKind {
             "A failover or switchover loses it, and its consumer must start anew. Create a logical slot with failover"
                     + " on PostgreSQL 17 or later, let the consumer of a physical one connect, or run `quorate accept"
                     + " slot-only-on-primary {0} --for TIME --reason TEXT`."),
+    UNLOGGED_TABLES(Severity.WARNING, "A new primary of {0} starts with empty unlogged tables: {1}",
+            "If their rows must outlast a failover, run ALTER TABLE with SET LOGGED."),
     RULE_BROKEN(Severity.WARNING, "{0} runs on {1} against a rule",
             "It has no other node to go to, and may not start there again. Repair the failed check, make room on"
                     + " another node, or relax the rule."),
@@ -259,8 +261,6 @@ public enum ProblemKind {
                     + " it report only what runs on its own node."),
     SERVICE_BANNED(Severity.NOTICE, "{0} is banned from {1}",
             "`quorate service clear {0} {1}` lifts the ban.", "service clear {0} {1}"),
-    UNLOGGED_TABLES(Severity.NOTICE, "A new primary of {0} starts with empty unlogged tables: {1}",
-            "If their rows must outlast a failover, run ALTER TABLE with SET LOGGED."),
     SINGLE_NODE(Severity.NOTICE, "The cluster has only one node", "Add a node, so that services can fail over."),
     SINGLE_FENCE_DEVICE(Severity.NOTICE, "Fencing of {1} depends on device {0}",
             "If both fail together, services wait for a person. Add a second fence method."),

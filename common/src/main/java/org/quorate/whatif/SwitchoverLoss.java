@@ -10,36 +10,45 @@ import org.quorate.health.ProblemKind;
  * The things that a database loses when another node becomes its primary.
  *
  * @param slots    the replication slots that only the primary has
- * @param tables   the unlogged tables
+ * @param tables   the unlogged tables with rows
  * @param target   the next primary; empty if that is not known yet
  * @param uncopied the slots that the replicas should have, and that the target lacks
  */
 public record SwitchoverLoss(ServiceName service, List<String> slots, List<String> tables, String target,
         List<String> uncopied) {
+    private static final ProblemKind SLOT = ProblemKind.SLOT_ONLY_ON_PRIMARY;
+    private static final ProblemKind TABLE = ProblemKind.UNLOGGED_TABLES;
+
     /** A sentence for each kind of loss. */
     public Stream<String> lines() {
-        return Stream.of(ofSlots(slots), ofUncopied(uncopied), ofTables()).flatMap(some -> some);
+        return Stream.of(ofSlots(slots), ofUncopied(uncopied), ofTables(tables)).flatMap(some -> some);
     }
 
     /** The sentences for what needs no {@code --force}. */
     public Stream<String> notes(List<AcceptedWarning> accepted) {
-        return Stream.concat(Stream.concat(ofSlots(among(slots, accepted, true)),
-                ofUncopied(among(uncopied, accepted, true))).map(line -> line + ", as cluster.conf accepts"),
-                ofTables());
+        return Stream.of(ofSlots(among(SLOT, slots, accepted, true)), ofUncopied(among(SLOT, uncopied, accepted, true)),
+                        ofTables(among(TABLE, tables, accepted, true))).flatMap(some -> some)
+                .map(line -> line + ", as cluster.conf accepts");
     }
 
     /** The sentences for the rest, with the other ways. */
     public Stream<String> risks(List<AcceptedWarning> accepted) {
-        String name = ProblemKind.typed(service.text());
-        return Stream.concat(ofSlots(among(slots, accepted, false)).map(line -> line + " ('quorate service restart "
-                + name + " --in-place' and 'quorate postgres set " + name + " --in-place' restart without a"
-                + " switchover, and 'quorate accept " + ProblemKind.SLOT_ONLY_ON_PRIMARY.text() + " " + name
-                + " --for TIME --reason TEXT' accepts the loss)"), ofUncopied(among(uncopied, accepted, false)));
+        return Stream.of(ofSlots(among(SLOT, slots, accepted, false)).map(line -> line + otherWays(SLOT)),
+                ofUncopied(among(SLOT, uncopied, accepted, false)),
+                ofTables(among(TABLE, tables, accepted, false)).map(line -> line + otherWays(TABLE)))
+                .flatMap(some -> some);
     }
 
-    private List<String> among(List<String> names, List<AcceptedWarning> accepted, boolean wanted) {
-        return names.stream().filter(slot -> wanted == ProblemKind.SLOT_ONLY_ON_PRIMARY.ofService(service.text(), slot)
-                .unless(accepted).accepted()).toList();
+    private String otherWays(ProblemKind kind) {
+        String name = ProblemKind.typed(service.text());
+        return " ('quorate service restart " + name + " --in-place' and 'quorate postgres set " + name + " --in-place'"
+                + " restart without a switchover, and 'quorate accept " + kind.text() + " " + name
+                + " --for TIME --reason TEXT' accepts the loss)";
+    }
+
+    private List<String> among(ProblemKind kind, List<String> names, List<AcceptedWarning> accepted, boolean wanted) {
+        return names.stream().filter(name -> wanted == kind.ofService(service.text(), name).unless(accepted).accepted())
+                .toList();
     }
 
     private Stream<String> ofSlots(List<String> names) {
@@ -50,8 +59,8 @@ public record SwitchoverLoss(ServiceName service, List<String> slots, List<Strin
         return line("loses the replication slot", names, ", of which " + target + " has no copy yet");
     }
 
-    private Stream<String> ofTables() {
-        return line("empties the unlogged table", tables, "");
+    private Stream<String> ofTables(List<String> names) {
+        return line("empties the unlogged table", names, "");
     }
 
     private Stream<String> line(String verb, List<String> names, String end) {

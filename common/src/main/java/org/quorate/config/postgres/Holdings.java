@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param sole     the primary's slots that no replica copies
  * @param copied   the primary's other slots, less the cluster's own; on a replica, those of them that it has
- * @param unlogged the primary's unlogged tables and sequences, each with its database and schema
+ * @param unlogged the primary's unlogged sequences and tables with rows, each with its database and schema
  */
 public record Holdings(List<String> sole, List<String> copied, List<String> unlogged) {
     /** Nothing would be lost. */

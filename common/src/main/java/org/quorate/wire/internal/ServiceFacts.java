@@ -98,11 +98,11 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
                             word.group(2) == null ? List.of() : List.of(word.group(2).split(","))));
         }
 
-        /** Those of a database's primary. Each slot is one, so that the acceptance of its loss covers no other. */
+        /** Those of a database's primary. Each slot or table is one, so that accepting its loss covers no other. */
         public static Stream<Finding> allOf(ServiceName service, int node, Holdings holdings) {
             return Stream.concat(holdings.sole().stream().map(slot -> new Finding(service, node, Subject.SLOT,
-                    List.of(slot))), Stream.of(new Finding(service, node, Subject.UNLOGGED, holdings.unlogged()))
-                    .filter(tables -> !tables.settings().isEmpty()));
+                    List.of(slot))), holdings.unlogged().stream().map(table -> new Finding(service, node,
+                    Subject.UNLOGGED, List.of(table))));
         }
     }
 

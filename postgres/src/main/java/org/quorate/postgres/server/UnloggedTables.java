@@ -17,13 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.postgres.host.Resource;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 
 /**
- * Lists the unlogged tables of all databases. Each has a file that ends in {@code _init}, so only the databases with
- * such files are asked for names. A connection to each would cost too much, and be in the way of {@code DROP DATABASE}.
+ * Lists the unlogged tables of all databases that are not empty. Each has a file that ends in {@code _init}, so only
+ * the databases with such files are asked for names. A connection to each would cost too much, and be in the way of
+ * {@code DROP DATABASE}.
  */
 final class UnloggedTables {
     /** A check waits this long; the next one has the result of a slower search. */
@@ -51,8 +53,8 @@ final class UnloggedTables {
     /** The numbers of the {@code _init} files in a directory with this time. */
     private record Listing(FileTime modified, boolean settled, Set<String> files) {}
 
-    /** The tables of a database, and the files that they account for. Others are of an open transaction. */
-    private record Names(List<String> tables, Set<String> files, Moment read) {}
+    /** The names for the files of a database, empty for one without a name. Other files are of an open transaction. */
+    private record Names(Map<String, String> byFile, Moment read) {}
 
     UnloggedTables(Resource resource) {
         this.resource = resource;
@@ -74,18 +76,28 @@ final class UnloggedTables {
     private void search(Postmaster server, int version) {
         try {
             var next = new TreeMap<String, Names>();
-            filesByDatabase(version).forEach((oid, files) -> next.put(oid, Optional.ofNullable(databases.get(oid))
-                    .filter(known -> known.files().equals(files)
+            var present = filesByDatabase(version);
+            present.forEach((oid, files) -> next.put(oid, Optional.ofNullable(databases.get(oid))
+                    .filter(known -> known.byFile().keySet().equals(files.keySet())
                             && Clock.MONOTONIC.now().isBefore(known.read().plus(NAMES_LAST)))
-                    .orElseGet(() -> ask(server, oid, files))));
+                    .orElseGet(() -> ask(server, oid, files.keySet()))));
             databases = next;
-            found = next.values().stream().flatMap(names -> names.tables().stream()).sorted().toList();
+            found = present.entrySet().stream().flatMap(database -> database.getValue().entrySet().stream()
+                            .filter(file -> hasPages(file.getValue()))
+                            .map(file -> next.get(database.getKey()).byFile().getOrDefault(file.getKey(), "")))
+                    .filter(name -> !name.isEmpty()).distinct().sorted().toList();
         } catch (IOException | DirectoryIteratorException unreadable) {
             found = List.of("(not known, because a directory cannot be read)");
         }
     }
 
-    private Map<String, Set<String>> filesByDatabase(int version) throws IOException {
+    /** Deleted rows count until a vacuum has given their pages back. A sequence always has a page. */
+    private static boolean hasPages(Path init) {
+        String name = init.getFileName().toString();
+        return init.resolveSibling(name.substring(0, name.length() - SUFFIX.length())).toFile().length() > 0;
+    }
+
+    private Map<String, Map<String, Path>> filesByDatabase(int version) throws IOException {
         var folders = new ArrayList<>(entries(resource.data().resolve("base"), "[0-9]*"));
         for (var tablespace : entries(resource.data().resolve("pg_tblspc"), "[0-9]*")) {
             for (var own : entries(tablespace, "PG_" + version + "_*")) {
@@ -93,12 +105,13 @@ final class UnloggedTables {
             }
         }
         var next = new HashMap<Path, Listing>();
-        var files = new TreeMap<String, Set<String>>();
+        var files = new TreeMap<String, Map<String, Path>>();
         for (var folder : folders) {
             list(folder).ifPresent(listing -> {
                 next.put(folder, listing);
                 listing.files().forEach(file ->
-                        files.computeIfAbsent(folder.getFileName().toString(), _ -> new TreeSet<>()).add(file));
+                        files.computeIfAbsent(folder.getFileName().toString(), _ -> new TreeMap<>())
+                                .put(file, folder.resolve(file)));
             });
         }
         listings = next;
@@ -138,19 +151,17 @@ final class UnloggedTables {
         try (var first = new Sql(server, resource.user(), LIMIT)) {
             var named = first.rows("select datname from pg_database where oid = " + oid, row -> row.getString(1));
             if (named.isEmpty()) {
-                return new Names(List.of(), Set.of(), now);
+                return new Names(Map.of(), now);
             }
             database = named.getFirst();
             try (var sql = new Sql(server, resource.user(), database, LIMIT)) {
-                var files = new TreeSet<String>();
-                var tables = sql.rows(RELATIONS, row -> {
-                    files.add(row.getString(1) + SUFFIX);
-                    return row.getString(2);
-                });
-                return new Names(tables.stream().filter(name -> !name.isEmpty()).toList(), files, now);
+                var names = new TreeMap<String, String>();
+                sql.rows(RELATIONS, row -> names.put(row.getString(1) + SUFFIX, row.getString(2)));
+                return new Names(names, now);
             }
         } catch (SQLException refused) {
-            return new Names(List.of(database + ".*"), present, now);
+            String all = database + ".*";
+            return new Names(present.stream().collect(Collectors.toMap(file -> file, _ -> all)), now);
         }
     }
 }

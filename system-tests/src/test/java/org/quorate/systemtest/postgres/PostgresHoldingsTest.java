@@ -41,10 +41,10 @@ class PostgresHoldingsTest extends OnPostgresNodes {
         a.sql("create unlogged table cache (i serial primary key, s text) tablespace far; create unlogged sequence n;"
                 + " insert into cache default values");
         a.sql("create database closed");
-        in("closed", "create unlogged table hidden ()");
+        in("closed", "create unlogged table hidden as select 1");
         a.sql("alter database closed allow_connections false");
         in("postgres", "create database \"a/b?c=d 店\"");
-        in(ODD, "create unlogged table \"x, y\" ()");
+        in(ODD, "create unlogged table \"x, y\" as select 1; create unlogged table empty (i int primary key)");
 
         cluster.checkUntil(() -> holdings(b).contains("copied=barman") && holdings(a).endsWith("public.n"));
 

@@ -104,6 +104,8 @@ class PostgresClientsTest {
         createSlotAndTable(1);
         nodes.awaitCheck(3, "slot orders");
         quorate(0, "accept slot-only-on-primary db --for 1h --reason 'it takes a new snapshot'");
+        assertThat(quorate(4, "service move db node2")).contains("accept unlogged-tables db");
+        quorate(0, "accept unlogged-tables db --for 1h --reason 'it is a cache'");
         sql(nodes, 1, "select pg_create_logical_replication_slot('other', 'pgoutput')");
         assertThat(quorate(4, "service move db node2")).contains("slot orders, as cluster.conf accepts",
                 "because a new primary of service:db loses the replication slot other");
@@ -114,6 +116,7 @@ class PostgresClientsTest {
         assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);
         assertThat(sql(nodes, 1, "table cache")).isEmpty();
         quorate(0, "accept slot-only-on-primary --withdraw");
+        quorate(0, "accept unlogged-tables --withdraw");
     }
 
     @Test

@@ -77,7 +77,7 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
                 .and(ofLosses(preview.losses(), config));
     }
 
-    /** A slot is an objection, unless cluster.conf accepts its loss. */
+    /** A slot or an unlogged table is an objection, unless cluster.conf accepts its loss. */
     static Effect ofLosses(List<SwitchoverLoss> losses, ClusterConfig config) {
         var accepted = AcceptedWarning.inForce(config.root(), System.currentTimeMillis());
         return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> NOTE + note)

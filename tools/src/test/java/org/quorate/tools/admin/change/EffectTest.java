@@ -34,7 +34,6 @@ class EffectTest {
     @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
         # slot | uncopied | accepted  | until | needs force | because
-        ''     | ''       | ''        | 2999  | false       | unlogged tables are only named
         cdc    | ''       | ''        | 2999  | true        | a consumer loses its changes
         ''     | cdc      | ''        | 2999  | true        | so it does if the target has no copy
         cdc    | ''       | db cdc    | 2999  | false       | the loss is accepted
@@ -47,14 +46,28 @@ class EffectTest {
         var config = ClusterConfig.despiteErrors(ClusterFile.parse(("<cluster><accepted_warning names='" + accepted
                 + "' kind='slot-only-on-primary' until='" + until + "-01-01T00:00:00Z'/></cluster>").getBytes(UTF_8))
                 .root().orElseThrow());
-        var loss = new SwitchoverLoss(ServiceName.parse("db"), slot.lines().toList(), List.of("shop.public.cache"),
+        var loss = new SwitchoverLoss(ServiceName.parse("db"), slot.lines().toList(), List.of(),
                 "n2", uncopied.lines().toList());
 
         var effect = Effect.of(new Preview(List.of(), List.of(), List.of(), "", List.of(), false, List.of(), List.of(),
                 List.of(loss)), config);
 
         assertThat(effect.objections()).as(because).hasSize(refused ? 1 : 0);
-        assertThat(String.join("\n", effect.lines())).contains("shop.public.cache", slot + uncopied);
+        assertThat(String.join("\n", effect.lines())).contains(slot + uncopied);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db shop.public.cache, 0", "db shop.public.other, 1"})
+    void anUnloggedTableWithRowsNeedsForceOrAnAcceptance(String accepted, int objections) {
+        var config = ClusterConfig.despiteErrors(ClusterFile.parse(("<cluster><accepted_warning names='" + accepted
+                + "' kind='unlogged-tables' until='2999-01-01T00:00:00Z'/></cluster>").getBytes(UTF_8))
+                .root().orElseThrow());
+
+        var effect = Effect.ofLosses(List.of(new SwitchoverLoss(ServiceName.parse("db"), List.of(),
+                List.of("shop.public.cache"), "n2", List.of())), config);
+
+        assertThat(effect.objections()).hasSize(objections);
+        assertThat(String.join("\n", effect.lines())).contains("empties the unlogged table shop.public.cache");
     }
 
     @Test
