@@ -38,8 +38,8 @@ import org.quorate.time.Moment;
  * release 0.4.0 ignores. So does {@code allowed NODE...}. The supervisor replies with
  * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
  * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
- * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD}, {@code archive RECORD} and
- * {@code rewinding yes|no}.
+ * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD}, {@code archive RECORD},
+ * {@code rewinding yes|no} and {@code addresses}.
  */
 final class AgentLink {
     private static final String CALL = "call ";
@@ -139,6 +139,12 @@ final class AgentLink {
     /** The note is beside the data directory, since pg_rewind would remove it from there. */
     void noteRewinding(boolean begins) throws IOException, InterruptedException, Abandoned {
         order("rewinding " + (begins ? "yes" : "no"), "cannot note the rewind");
+    }
+
+    /** The addresses of the database's services, which a server may bind from now on wherever they are. */
+    List<String> serviceAddresses() throws IOException, InterruptedException, Abandoned {
+        return ask("addresses").orElseThrow(() -> new IOException("cannot set ip_nonlocal_bind, which a server needs"
+                + " to listen on the service's address; set it yourself, or remove listen_addresses"));
     }
 
     void say(Step.Say say) {

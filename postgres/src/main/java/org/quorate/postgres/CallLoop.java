@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
@@ -15,12 +16,14 @@ import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Facts;
 import org.quorate.postgres.core.fact.Job;
+import org.quorate.postgres.core.fact.ScanRequest;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.data.CopyJobs;
 import org.quorate.postgres.data.DataDirectory;
+import org.quorate.postgres.data.Proofs;
 import org.quorate.postgres.data.WalFolder;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
@@ -49,6 +52,7 @@ final class CallLoop {
     private final CopyJobs jobs;
     private final ReplicationAccess access;
     private final WalFolder wal;
+    private final Proofs proofs;
     private final LoginTrials logins;
     private final DiskTrial disk;
     private final RoleEndpoint endpoint;
@@ -70,6 +74,7 @@ final class CallLoop {
         jobs = new CopyJobs(resource, programs, directory);
         access = new ReplicationAccess(resource, server);
         wal = new WalFolder(resource, programs, directory);
+        proofs = new Proofs(resource, programs, directory);
         logins = new LoginTrials(resource, programs);
         disk = new DiskTrial(resource.data());
         endpoint = new RoleEndpoint(resource.rolePort(), this::role);
@@ -90,6 +95,7 @@ final class CallLoop {
         var call = request.call();
         core.begin(call);
         source = Optional.empty();
+        proofs.begin();
         Step.Answer answer;
         try {
             access.begin(request);
@@ -102,6 +108,11 @@ final class CallLoop {
             if (call.isCheck()) {
                 publishLogin();
                 beginTrials();
+                try {
+                    listen(false);
+                } catch (IOException failure) {
+                    Log.write(Failures.describe(failure));
+                }
             }
         } catch (AgentLink.Abandoned _) {
             core.interrupted();
@@ -167,6 +178,14 @@ final class CallLoop {
         view.ifPresent(cluster -> endpoint.tend(cluster, server.stamp()));
         if (server.isReady()) {
             disk.begin();
+        }
+    }
+
+    /** A server that is restricted to localhost still needs the other nodes and its clients. */
+    private void listen(boolean starts) throws IOException, InterruptedException, AgentLink.Abandoned {
+        if (view.isPresent() && server.listensLocally(starts)) {
+            server.listenAlsoOn(Stream.concat(Stream.of(view.get().self()), agent.serviceAddresses().stream())
+                    .distinct().toList());
         }
     }
 
@@ -245,9 +264,15 @@ final class CallLoop {
         var facts = new Facts(view, data, seen, job, source,
                 new Trials(server.fileFault(), server.clientRules(), logins.ownFailure(self), logins.report(self),
                         disk.waited(), endpoint.report(self)),
-                archives ? Optional.of(wal.observe(data)) : Optional.empty());
+                archives ? Optional.of(wal.observe(data)) : Optional.empty(),
+                proofs.observe(data, dueScan(call, data, seen).filter(_ -> job.state() == Job.State.NONE)));
         noteRole(facts);
         return facts;
+    }
+
+    private Optional<ScanRequest> dueScan(Call call, Data data, Server seen) {
+        return view.filter(_ -> call.action() != Call.Action.DEMOTE && call.action() != Call.Action.STOP)
+                .flatMap(cluster -> ScanRequest.of(cluster, data, seen, call.action() == Call.Action.PROMOTE));
     }
 
     /** Without rgmanager the role stays, as the service does. */
@@ -287,9 +312,12 @@ final class CallLoop {
             }
             case Step.EndForeignSenders() -> server.endForeignSenders();
             case Step.WriteMark(var mark) -> directory.write(mark);
+            case Step.NoteConfirmed note -> directory.note(note);
+            case Step.NoteOrder() -> proofs.noteOrder();
             case Step.RemoveRequests() -> directory.removeRequests();
             case Step.StartServer(boolean asStandby) -> {
                 directory.stamp(view.orElseThrow().self());
+                listen(true);
                 server.start(asStandby, view.orElseThrow().self());
             }
             case Step.RecoverServer(var wiring) -> server.recover(wiring, view.orElseThrow().self());
@@ -298,6 +326,7 @@ final class CallLoop {
             case Step.StopReceiver() -> server.stopReceiver();
             case Step.ResumeReplay() -> server.resumeReplay();
             case Step.ReserveTimelines(int last) -> directory.reserveTimelines(last);
+            case Step.ForgetLaterTimelines() -> directory.forgetLaterTimelines();
             case Step.Promote() -> server.promote();
             case Step.Checkpoint(int times) -> server.checkpoint(times);
             case Step.EnsureRole() -> server.ensureRole();
@@ -308,6 +337,8 @@ final class CallLoop {
             case Step.BoundSlots(long bytes) -> server.boundSlots(bytes);
             case Step.RememberSlots(var names) -> directory.rememberSlots(names);
             case Step.AskSource(var record) -> source = Optional.of(jobs.ask(record, facts.data()));
+            case Step.CompareWal(var record) -> source = source.map(old -> proofs.compare(record, facts.data(), old));
+            case Step.AskReplicas ask -> proofs.askReplicas(ask, facts.evidence().timelineStart());
             case Step.StartClone start -> jobs.clone(start);
             case Step.StartRewind(var record) -> {
                 var archiveConfig = server.archiveConfig();

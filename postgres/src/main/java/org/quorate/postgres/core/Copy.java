@@ -2,7 +2,6 @@ package org.quorate.postgres.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
@@ -99,7 +98,7 @@ record Copy(Kind kind, String why, Optional<Flaw> flaw, Data data, PrimaryRecord
             case CARRIED -> mark().detail() >= record.generation() - 1;
             case FORKED -> mark().generation() == record.generation() || !isForked();
             case MANUAL -> Math.max(mark().generation(), mark().detail()) >= record.generation();
-            case RESTORED, DIVERGED -> false;
+            case RESTORED, DIVERGED, DAMAGED -> false;
         };
     }
 
@@ -111,12 +110,7 @@ record Copy(Kind kind, String why, Optional<Flaw> flaw, Data data, PrimaryRecord
 
     /** Whether it is the last primary, and has stopped cleanly. It can then go on without a recovery. */
     boolean isResumable() {
-        return isListed() && !isForked() && record.primary().equals(self) && hasStoppedCleanly(data);
-    }
-
-    /** A primary would overwrite the WAL that an older data directory finds behind its last checkpoint. */
-    static boolean hasStoppedCleanly(Data data) {
-        return data.control().state() == Control.State.SHUT_DOWN && data.onDisk().walEnd() <= data.control().reached();
+        return isListed() && !isForked() && record.primary().equals(self) && data.hasStoppedCleanly();
     }
 
     /** Whether the cluster has begun to promote it, and has not finished. */

@@ -11,6 +11,7 @@ import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.proof.Comparison;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
 
@@ -36,6 +37,8 @@ final class Following {
     private boolean restarted;
     /** The call in which the primary was asked for this server. An earlier answer is about the copy before a clone. */
     private Optional<Call> askedIn = Optional.empty();
+    /** The same for the comparison of its WAL. */
+    private Optional<Call> comparedIn = Optional.empty();
 
     Following(Shutdown shutdown, Repairs repairs, Findings findings) {
         this.shutdown = shutdown;
@@ -49,6 +52,7 @@ final class Following {
         silentSince = Optional.empty();
         streamed = false;
         askedIn = Optional.empty();
+        comparedIn = Optional.empty();
     }
 
     Round next(Round round, Copy copy) {
@@ -63,6 +67,13 @@ final class Following {
                 && round.server().wiring().upstream().isEmpty()) {
             // PostgreSQL takes two copies on one timeline for the same history, and would stream over the difference.
             return ask(round);
+        }
+        if (copy.kind() == Copy.Kind.OURS && !copy.isListed() && round.data().timeline() < round.record().timeline()
+                && round.server().wiring().upstream().isEmpty()) {
+            var examined = asked ? examine(round, copy) : Optional.of(ask(round));
+            if (examined.isPresent()) {
+                return examined.get();
+            }
         }
         var upstream = Slots.upstream(round);
         boolean streams = round.server().helpers().receiver() == Server.Receiver.STREAMING && round.server().wiring()
@@ -87,6 +98,23 @@ final class Following {
         }
         findings.publish(round.put(Attribute.SLOTS, ""), troubles, List.of(upstream.node()));
         return streams ? keepUp(round, copy, troubles) : diagnose(round, copy);
+    }
+
+    /**
+     * An earlier timeline may be another history under the same number too. Empty if the server may follow. It may also
+     * if the primary has no connection to spare, since the commits that use them all may be waiting for this replica.
+     */
+    private Optional<Round> examine(Round round, Copy copy) {
+        var source = round.facts.source().orElseThrow();
+        if (source.oldestWal() > 0 && !comparedIn.equals(Optional.of(round.call))) {
+            comparedIn = Optional.of(round.call);
+            return Optional.of(round.then(new Step.CompareWal(round.record())));
+        }
+        if (source.obstacle().equals(Source.COMPARING)) {
+            return Optional.of(round.standBy(NodeState.REPLICA, Source.COMPARING).succeed());
+        }
+        return source.comparison().filter(Comparison::hidden)
+                .map(_ -> repair(round, copy, Job.Kind.CLONE, "has another history than " + round.record().primary()));
     }
 
     private Round ask(Round round) {

@@ -83,7 +83,7 @@ public final class Instance {
             case DEMOTE -> demote(round);
             case STOP -> facts.server().is(Phase.ABSENT) ? round.succeed() : shutdown.complete(round);
         };
-        var steps = watermarks.addTo(decided);
+        var steps = CommitNotes.addTo(watermarks.addTo(decided), decided);
         assert !steps.isEmpty() : facts;
         steps.stream().filter(step -> step instanceof Step.StartServer || step instanceof Step.Checkpoint)
                 .forEach(taken::add);

@@ -13,6 +13,7 @@ import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.proof.WalScan;
 import org.quorate.postgres.core.step.Step;
 
 /**
@@ -41,6 +42,8 @@ final class Promotion {
     private final Stall progress = new Stall();
     /** The end of this node's WAL before it fetched more; empty until that is known. */
     private Optional<Long> ownEnd = Optional.empty();
+    /** The position that the replay must reach; 0 if the server is not promoted from the record's timeline. */
+    private long due;
     /** The record to store once the server is writable; present from the moment it is told to become so. */
     private Optional<PrimaryRecord> next = Optional.empty();
     /** The nodes that commits wait for at first. Their WAL is a prefix of this node's. Set with {@link #next}. */
@@ -134,7 +137,7 @@ final class Promotion {
         // On a timeline that the cluster has used, new WAL would get the names of files that the archive has already.
         boolean usedBefore = data.control().system().equals(round.record().system())
                 && data.timeline() <= round.record().timeline();
-        boolean direct = round.server().is(Phase.ABSENT) && Copy.hasStoppedCleanly(data) && !usedBefore;
+        boolean direct = round.server().is(Phase.ABSENT) && data.hasStoppedCleanly() && !usedBefore;
         if (round.server().is(Phase.ABSENT) && !direct) {
             mayRestore = data.has(Data.Flag.BACKUP) || data.onDisk().walEnd() < data.control().reached();
             return round.then(mark).then(new Step.StartServer(true));
@@ -169,6 +172,9 @@ final class Promotion {
         if (round.options.rulesOut(round.self())) {
             return refuse(round, "never_primary or never_synchronous names this node");
         }
+        if (round.server().is(Phase.ABSENT) && round.facts.evidence().scanning()) {
+            return round.await();
+        }
         if (round.server().is(Phase.ABSENT)) {
             return !copy.isResumable() ? round.then(new Step.StartServer(true))
                     : awaitsWitnesses(round) ? round.then(new Step.Await(true)) : resume(round, copy);
@@ -193,9 +199,14 @@ final class Promotion {
         return awaitsWitnesses(round) ? round.then(new Step.Await(true)) : gather(round, copy, survey);
     }
 
+    /** The last primary's WAL covers that of all members, unless its disk has lost the end in a crash. */
     private static boolean awaitsWitnesses(Round round) {
-        return round.isRecordsPrimary() && !round.hasLasted(round.call.began(), WITNESS_WAIT) && round.record()
-                .members().stream().anyMatch(node -> round.view().state(node).equals(NodeState.REPLICA));
+        var view = round.view();
+        String last = round.record().primary();
+        boolean doubted = round.isRecordsPrimary() || view.state(last).kind() == NodeState.Kind.POSITION
+                && !view.value(last, Attribute.SCORE).equals(Long.toString(Scores.PRIMARY));
+        return doubted && !round.hasLasted(round.call.began(), WITNESS_WAIT) && round.record().members().stream()
+                .anyMatch(node -> !node.equals(round.self()) && view.state(node).equals(NodeState.REPLICA));
     }
 
     /** A start as a standby counts as a recovery, which empties unlogged tables and cannot lower some settings. */
@@ -213,7 +224,7 @@ final class Promotion {
     /** Fetches what another node has beyond this one. */
     private Round gather(Round round, Copy copy, Survey survey) {
         boolean hasAll = round.isRecordsPrimary() || survey.positions().isEmpty();
-        if (!round.isEmpty() || !canBePromoted(round)) {
+        if (!round.isEmpty() || !canBePromoted(round) || round.facts.evidence().scanning()) {
             return round.await();
         }
         if (ownEnd.isEmpty() && !survey.positions().isEmpty()) {
@@ -265,6 +276,8 @@ final class Promotion {
         var successor = successor(round, generation, oldest, level ? peers : List.of());
         next = Optional.of(successor.at(successor.timeline() + 1, successor.port()));
         stored = level;
+        due = round.data().timeline() != record.timeline() ? 0
+                : round.facts.evidence().scan().map(WalScan::end).orElse(WalEnd.replayed(round));
         return promote(!level ? mark(round, copy, new Mark(record.generation(), Mark.Phase.FORKED, timeline))
                 : mark(round, copy, Mark.of(record.generation(), Mark.Phase.PROMOTING))
                         .then(new Step.Store(next.get())));
@@ -294,13 +307,18 @@ final class Promotion {
     }
 
     private Round open(Round round, PrimaryRecord planned) {
+        long end = round.facts.evidence().timelineStart();
+        if (end > 0 && end < due) {
+            return refuse(round.then(Quarantine.markDamaged(round)),
+                    Flaw.damage(round, end, "it had reached " + Flaw.lsn(due)).text());
+        }
         var record = planned.at(round.data().timeline(), round.server().port());
         if (!stored || !record.equals(round.record())) {
             round.then(new Step.Store(record));
         }
         round.then(new Step.WriteMark(Mark.of(record.generation(), Mark.Phase.FOLLOWING)));
         if (round.data().has(Data.Flag.PROMOTE_REQUEST)) {
-            round.then(new Step.RemoveRequests());
+            round.then(new Step.NoteOrder()).then(new Step.RemoveRequests());
         }
         members.promoted();
         return round.configure(Wiring.sending(round.options.standbysFor(peers), List.of()))

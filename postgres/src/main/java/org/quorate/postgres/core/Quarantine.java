@@ -8,11 +8,14 @@ import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Watermark;
+import org.quorate.postgres.core.step.Step;
 
 /**
  * The checks of a copy with a {@link Flaw}. It gets no server while the record counts on it. A replica's is then
- * repaired from the primary. That of the last primary is kept, because an administrator may mean to go back to it.
+ * repaired from the primary. That of the last primary is kept, because an administrator may mean to go back to it,
+ * unless its WAL is damaged.
  */
 record Quarantine(Shutdown shutdown, Repairs repairs) {
     /** Empty if the copy may go on like any other. */
@@ -20,14 +23,23 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
         if (round.data().has(Data.Flag.CLONE_REQUEST) && round.hasLeader()) {
             return Optional.empty();
         }
-        boolean repairable = round.hasLeader() && !copy.isNamed() && !isPrimarysCopy(round);
+        boolean damaged = flaw.kind() == Flaw.Kind.DAMAGED;
+        if (damaged && round.server().session().isPresent() && copy.mark().phase() != Mark.Phase.DAMAGED) {
+            // Only the running server knows how much it has received.
+            return Optional.of(round.warn(flaw.text()).then(markDamaged(round)));
+        }
+        boolean repairable = round.hasLeader() && !copy.isNamed() && (damaged || !isPrimarysCopy(round));
         if (repairable && flaw.kind() == Flaw.Kind.REPLACED) {
             return Optional.empty();
         }
-        if (repairable && flaw.kind() == Flaw.Kind.MISMATCHED_PART) {
+        if (repairable && (damaged || flaw.kind() == Flaw.Kind.MISMATCHED_PART)) {
             return Optional.of(repairs.begin(round, copy, Job.Kind.CLONE));
         }
         return Optional.of(hold(round, flaw));
+    }
+
+    static Step markDamaged(Round round) {
+        return new Step.WriteMark(Mark.of(round.data().mark().orElseThrow().generation(), Mark.Phase.DAMAGED));
     }
 
     /**
@@ -41,9 +53,17 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
     }
 
     private Round hold(Round round, Flaw flaw) {
-        String note = flaw.text() + "; " + remedy(round, flaw);
         boolean stopped = round.server().is(Server.Phase.ABSENT);
-        if (stopped && round.call.isCheck() && !round.view().value(round.self(), Attribute.NOTE).equals(note)) {
+        if (flaw.kind() == Flaw.Kind.DIVERGED && stopped && round.hasLeader() && round.call.isCheck()) {
+            var question = Proof.question(round);
+            if (question.isPresent()) {
+                return round.publish(NodeState.NONE).then(question.get());
+            }
+        }
+        String note = flaw.text() + round.facts.source().flatMap(Source::comparison)
+                .map(comparison -> ": " + Proof.bothSides(round, comparison)).orElse("") + "; " + remedy(round, flaw);
+        if (stopped && round.call.isCheck()
+                && !round.view().value(round.self(), Attribute.NOTE).startsWith(flaw.text())) {
             round.warn(note);
         }
         Findings.withdraw(round.standBy(NodeState.NONE, note),
@@ -57,18 +77,17 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
     }
 
     private static String remedy(Round round, Flaw flaw) {
-        String clone = "'quorate postgres clone' replaces this copy";
         if (flaw.kind() == Flaw.Kind.MISSING_PART) {
-            return "mount it" + (round.hasLeader() ? ", or " + clone : "");
+            return "mount it" + (round.hasLeader() ? ", or " + Proof.CLONE : "");
         }
         if (flaw.kind() == Flaw.Kind.DIVERGED) {
-            return "save what you need, and then " + clone;
+            return Proof.REMEDY;
         }
         if (!round.hasLeader()) {
             return "'quorate postgres promote' makes it the database all the same, and loses the later commits";
         }
-        return isPrimarysCopy(round)
-                ? clone + "; to go back to it, stop the service and see 'quorate postgres promote'"
+        return isPrimarysCopy(round) && flaw.kind() != Flaw.Kind.DAMAGED
+                ? Proof.CLONE + "; to go back to it, stop the service and see 'quorate postgres promote'"
                 : "waiting for " + round.record().primary() + " to stop counting on this copy";
     }
 }

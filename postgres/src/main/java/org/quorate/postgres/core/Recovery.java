@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
@@ -14,7 +15,7 @@ import org.quorate.time.Moment;
 /**
  * Lets a primary recover where it is after one of its processes has crashed, if that will be quick. That happens within
  * a check, so the node keeps the primary's lock. The timeline, the record and the standbys that commits wait for stay
- * as they were.
+ * as they were. So its replay must reach all WAL that a replica has, which is checked before the server starts.
  */
 final class Recovery {
     /** PostgreSQL replays this in a second or two. */
@@ -77,15 +78,25 @@ final class Recovery {
     private boolean start(Round round, Duration age) {
         var obstacle = obstacle(round, age);
         if (obstacle.isPresent()) {
-            promoted = false;
-            round.warn("the server is not recovered in place, because " + obstacle.get());
-            return false;
+            // No snapshot is put back under a running server, so the disk has lost the end of the WAL.
+            boolean shortened = age.compareTo(FRESH) <= 0
+                    && Copy.of(round).flaw().filter(flaw -> flaw.kind() == Flaw.Kind.REPLACED).isPresent();
+            return decline(shortened ? round.then(Quarantine.markDamaged(round)) : round, obstacle.get());
         }
+        var evidence = round.facts.evidence();
+        var replicas = round.view().online().stream()
+                .filter(node -> round.view().state(node).equals(NodeState.REPLICA)).toList();
         if (!round.call.isCheck()) {
             round.succeed();
-        } else if (round.server().is(Phase.ORPHANS)) {
+        } else if (round.server().is(Phase.ORPHANS) || evidence.scanning()) {
             round.await();
+        } else if (evidence.received().isEmpty() && !replicas.isEmpty()) {
+            round.then(new Step.AskReplicas(round.record(), replicas));
         } else {
+            var doubt = replicas.stream().flatMap(node -> doubt(round, node).stream()).findFirst();
+            if (doubt.isPresent()) {
+                return decline(round, doubt.get());
+            }
             began = Optional.of(round.now);
             var wiring = round.server().wiring();
             // The mark excuses the missing standby.signal, and tells the next supervisor of the recovery.
@@ -96,6 +107,28 @@ final class Recovery {
         return true;
     }
 
+    private boolean decline(Round round, String why) {
+        promoted = false;
+        round.warn("the server is not recovered in place, because " + why);
+        return false;
+    }
+
+    /** Why the replay may not reach the WAL of a replica. If it will not, this adds the step that marks the copy. */
+    private static Optional<String> doubt(Round round, String replica) {
+        var evidence = round.facts.evidence();
+        Long position = evidence.received().orElseThrow().get(replica);
+        if (position == null || evidence.scan().isEmpty()) {
+            return Optional.of("its WAL could not be compared with that of " + replica)
+                    .filter(_ -> round.record().members().contains(replica));
+        }
+        if (position <= evidence.scan().get().reach()) {
+            return Optional.empty();
+        }
+        round.then(Quarantine.markDamaged(round));
+        return Optional.of(Flaw.damage(round, evidence.scan().get().end(),
+                replica + " has received " + Flaw.lsn(position)).text());
+    }
+
     private Optional<String> obstacle(Round round, Duration age) {
         if (!round.view().quorate()) {
             return Optional.of("the cluster is not quorate");
@@ -104,7 +137,8 @@ final class Recovery {
             return Optional.of("its recovery has failed");
         }
         if (!isAsItRan(round) || ManualPrimary.elsewhere(round.view()).isPresent()) {
-            return Optional.of("its data may no longer match the cluster's record");
+            return Copy.of(round).flaw().map(Flaw::text)
+                    .or(() -> Optional.of("its data may no longer match the cluster's record"));
         }
         if (age.compareTo(FRESH) > 0) {
             return Optional.of("it crashed " + age.toSeconds() + " s ago");

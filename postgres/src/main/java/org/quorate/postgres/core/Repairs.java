@@ -10,10 +10,11 @@ import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.NodeState;
 import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.proof.Comparison;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
 
-/** Rewinds and clones. Only a copy that the record does not count on is changed. */
+/** Rewinds and clones. They need the {@link Proof}, and a copy that the record does not count on. */
 final class Repairs {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
@@ -78,13 +79,27 @@ final class Repairs {
         if (round.facts.source().isEmpty()) {
             return round.publish(NodeState.NONE).then(new Step.AskSource(record));
         }
-        if (!round.facts.source().get().obstacle().isEmpty()) {
-            return report(round, round.facts.source().get().obstacle()).succeed();
+        var source = round.facts.source().get();
+        if (!source.obstacle().isEmpty()) {
+            boolean staysKept = Proof.hasObjected(round) && !round.data().has(Data.Flag.CLONE_REQUEST);
+            return (staysKept ? round : report(round, source.obstacle())).succeed();
         }
         if (!round.server().is(Server.Phase.ABSENT)) {
             return shutdown.advance(report(round, "stopping its server to copy " + record.primary())).awaitOrSucceed();
         }
+        // A broken copy had its proof before the rewind.
+        if (copy.kind() == Copy.Kind.OURS && !round.data().has(Data.Flag.CLONE_REQUEST)) {
+            var refusal = Proof.question(round).map(round::then).or(() ->
+                    Proof.objection(round, source.comparison().orElseThrow()).map(why -> keep(round, why)));
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
         needed = Optional.empty();
+        if (kind == Job.Kind.REWIND && source.comparison().filter(Comparison::hidden).isPresent()) {
+            need(round, Job.Kind.CLONE);
+            return begin(round, copy, Job.Kind.CLONE);
+        }
         if (kind == Job.Kind.REWIND) {
             // The crash recovery of pg_rewind would end in a checkpoint that removes WAL which the rewind needs.
             return round.data().control().state() != Control.State.SHUT_DOWN_IN_RECOVERY ? round.await()
@@ -96,6 +111,13 @@ final class Repairs {
         // The two ways take turns, so that a bad backup is not restored for ever.
         return round.say("cloning " + round.options.data() + " from " + record.primary())
                 .then(new Step.StartClone(record, attempts++ % 2 == 0, mayDropOld, Slots.nameOf(round.self())));
+    }
+
+    private static Round keep(Round round, String why) {
+        if (!Proof.hasObjected(round)) {
+            round.warn(why).then(new Step.ForgetLaterTimelines());
+        }
+        return Findings.withdraw(round.standBy(NodeState.NONE, why), List.of(Trouble.impossible(why))).succeed();
     }
 
     private boolean isPausing(Round round) {

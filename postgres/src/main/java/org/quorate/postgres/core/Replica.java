@@ -128,6 +128,9 @@ final class Replica {
         if (shutdown.isUnderWay() || round.upkeep().filter(Upkeep::belowLimits).isPresent()) {
             return shutdown.advance(round.publish(stateWithoutPosition(copy))).awaitOrSucceed();
         }
+        if (server.is(Phase.ABSENT) && round.facts.evidence().scanning()) {
+            return round.standBy(stateWithoutPosition(copy), "checking its WAL").awaitOrSucceed();
+        }
         if (server.is(Phase.ABSENT)) {
             following.reset();
             Watermarks.forgetReplaced(round, copy);

@@ -52,6 +52,11 @@ final class WalEnd {
                 .orElse(round.server().helpers().replaying());
     }
 
+    /** Until the replay has passed the fork, the received WAL may be that of the old timeline. */
+    static boolean hasPassedForks(Round round) {
+        return round.data().forks().values().stream().allMatch(fork -> replayed(round) > fork);
+    }
+
     /** Whether the server is working through its WAL, which takes as long as it takes. */
     static boolean isBusy(Round round) {
         return round.data().control().state() != Control.State.ARCHIVE_RECOVERY || round.server().session()

@@ -45,9 +45,7 @@ final class Watermarks {
         if (round.server().is(Server.Phase.ABSENT)) {
             return Optional.of(data.control().reached()).filter(_ -> copy.isResumable());
         }
-        // Until the replay has passed the fork, the received WAL may be that of the old timeline.
-        boolean onTimeline = round.server().is(Server.Phase.PRIMARY)
-                || data.forks().values().stream().allMatch(fork -> WalEnd.replayed(round) > fork);
+        boolean onTimeline = round.server().is(Server.Phase.PRIMARY) || WalEnd.hasPassedForks(round);
         return round.server().session().filter(_ -> round.server().ours() && onTimeline && copy.flaw().isEmpty())
                 .map(session -> Math.max(session.flushed(), WalEnd.reached(round)));
     }

@@ -111,7 +111,7 @@ public final class CopyJobs {
         List<String> lines;
         try {
             var sample = data.control().system().equals(record.system()) ? directory.sample(record.timeline())
-                    : Optional.<WalPages.Sample>empty();
+                    : Optional.<WalReader.Sample>empty();
             String comparison = sample.map(one -> COMPARISON.formatted(one.segment(), one.position(), one.offset(),
                     one.bytes())).orElse("select false;");
             lines = programs.output(programs.of(record.version(), "psql"), "-XqAtw", "-c", comparison + QUESTION,
@@ -207,7 +207,7 @@ public final class CopyJobs {
         } else {
             OwnFiles.copy(saved, resource.data());
             DataDirectory.remove(resource.data(), DataDirectory.REQUESTS);
-            DataDirectory.remove(resource.data(), List.of(Parts.FILE));
+            DataDirectory.remove(resource.data(), List.of(Parts.FILE, ConfirmationsFile.NAME));
             DataDirectory.write(resource.data(), mark);
         }
         Files.delete(note);

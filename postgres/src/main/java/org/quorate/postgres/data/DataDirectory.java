@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +21,8 @@ import org.quorate.postgres.core.fact.Inventory;
 import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.Server;
+import org.quorate.postgres.core.proof.Confirmations;
+import org.quorate.postgres.core.step.Step;
 import org.quorate.postgres.host.Failures;
 import org.quorate.postgres.host.Log;
 import org.quorate.postgres.host.Programs;
@@ -44,12 +45,12 @@ public final class DataDirectory {
             "backup_label", Data.Flag.BACKUP, "recovery.signal", Data.Flag.RECOVERY_SIGNAL,
             PROMOTE_REQUEST, Data.Flag.PROMOTE_REQUEST, CLONE_REQUEST, Data.Flag.CLONE_REQUEST);
     private static final Pattern HISTORY = Pattern.compile("[0-9A-F]{8}\\.history");
-    private static final Pattern FORK = Pattern.compile("([0-9]{1,9})\t([0-9A-F]{1,8}/[0-9A-F]{1,8})\t.*");
 
     private final Path data;
     private final Path work;
     private final Programs programs;
     private final Parts parts;
+    private final ConfirmationsFile confirmations;
     /** The bytes from which the two fields below were read. Running pg_controldata each time would be slow. */
     private byte[] controlBytes = {};
     private Optional<ControlFile> controlFile = Optional.empty();
@@ -61,6 +62,7 @@ public final class DataDirectory {
         work = resource.work();
         this.programs = programs;
         parts = new Parts(data);
+        confirmations = new ConfirmationsFile(data);
     }
 
     /**
@@ -179,11 +181,41 @@ public final class DataDirectory {
     }
 
     SortedMap<Integer, Long> forks(int timeline) {
-        var forks = new TreeMap<Integer, Long>();
-        TextFiles.read(data.resolve(WAL).resolve(WalFiles.historyName(timeline)))
-                .lines().map(FORK::matcher).filter(Matcher::matches)
-                .forEach(line -> forks.put(Integer.parseInt(line.group(1)), ControlFile.position(line.group(2))));
-        return forks;
+        return timelines(timeline).forks();
+    }
+
+    Timelines timelines(int timeline) {
+        return Timelines.parse(timeline, TextFiles.read(data.resolve(WAL).resolve(WalFiles.historyName(timeline))));
+    }
+
+    /** The WAL of a database that has just been observed with this timeline. */
+    WalStream stream(int timeline) throws IOException {
+        return controlFile().pages(data.resolve(WAL)).stream(timelines(timeline));
+    }
+
+    /** Where that WAL ends, by the headers of its pages. */
+    long walEnd() throws IOException {
+        return controlFile().pages(data.resolve(WAL)).end();
+    }
+
+    /** Changes with each file in pg_wal. */
+    List<String> walStamp() throws IOException {
+        return TextFiles.names(data.resolve(WAL)).stream().filter(WalFiles::isSegment).sorted()
+                .map(name -> name + data.resolve(WAL).resolve(name).toFile().lastModified()).toList();
+    }
+
+    /** The commits of a server that somebody else has started wait for no replica, so that voids the notes. */
+    Confirmations confirmations(Data observed) {
+        return observed.has(Data.Flag.STARTED_BY_HAND) ? Confirmations.NONE : confirmations.read();
+    }
+
+    /** Replaces the notes on the copy's commits. */
+    public void note(Step.NoteConfirmed step) throws IOException {
+        if (step.awaited()) {
+            confirmations.write(step.all());
+        } else {
+            confirmations.writeLater(step.all());
+        }
     }
 
     /** Replaces the mark. */
@@ -271,8 +303,8 @@ public final class DataDirectory {
     }
 
     /** Bytes from the end of the WAL of a database that has just been observed, if they are of this timeline. */
-    Optional<WalPages.Sample> sample(int timeline) throws IOException {
-        return timeline() == timeline ? controlFile().pages(data.resolve(WAL)).end().sample() : Optional.empty();
+    Optional<WalReader.Sample> sample(int timeline) throws IOException {
+        return timeline() == timeline ? new WalReader(stream(timeline)).sample(walEnd()) : Optional.empty();
     }
 
     /** Removes the administrator's requests, and what {@link #reserveTimelines} has written for them. */
@@ -292,15 +324,22 @@ public final class DataDirectory {
         TextFiles.sync(directory);
     }
 
-    /** Makes the directory fit for the start of a server; none runs. */
-    public void prepareStart(boolean asStandby) throws IOException {
-        // A standby would follow the newest history, and drop its own WAL beyond that fork. It is fetched again.
+    /** A standby would follow the newest history, and drop its own WAL beyond that fork. It is fetched again. */
+    public void forgetLaterTimelines() throws IOException {
         int timeline = timeline();
         for (String name : TextFiles.names(data.resolve(WAL))) {
             if (HISTORY.matcher(name).matches() && Integer.parseInt(name, 0, 8, 16) > timeline) {
                 Files.delete(data.resolve(WAL).resolve(name));
             }
         }
+    }
+
+    /** Makes the directory fit for the start of a server; none runs. */
+    public void prepareStart(boolean asStandby) throws IOException {
+        if (flags().contains(Data.Flag.STARTED_BY_HAND)) {
+            confirmations.remove();
+        }
+        forgetLaterTimelines();
         for (var directory : List.of(data, data.resolve(WAL))) {
             takeOverLostAndFound(directory.resolve(LOST_AND_FOUND));
         }

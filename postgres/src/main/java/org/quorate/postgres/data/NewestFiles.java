@@ -28,6 +28,7 @@ record NewestFiles(Path data) {
         for (var folder : folders) {
             try (Stream<Path> files = Files.find(folder, 2, (_, attributes) -> attributes.isRegularFile())) {
                 files.filter(file -> file.getFileName().toString().matches("[0-9]+(\\.[0-9]+)?"))
+                        .filter(file -> !isUnlogged(file))
                         .max(Comparator.comparingLong(NewestFiles::millisOf))
                         .ifPresent(file -> text.append(millisOf(file)).append(' ').append(file).append('\n'));
             } catch (UncheckedIOException unreadable) {
@@ -37,6 +38,11 @@ record NewestFiles(Path data) {
         if (!folders.isEmpty()) {
             TextFiles.update(data.resolve(FILE), text.toString());
         }
+    }
+
+    /** The start of a standby deletes the files of unlogged tables, and changes no stamp. */
+    private static boolean isUnlogged(Path file) {
+        return Files.exists(file.resolveSibling(file.getFileName().toString().replaceFirst("[.].*", "") + "_init"));
     }
 
     /** A running server may remove any file. */

@@ -1,13 +1,15 @@
 package org.quorate.postgres.data;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,32 +26,22 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
     static final int PAGE_HEADER_BYTES = 24;
     static final int SEGMENT_HEADER_BYTES = 40;
     static final int ALIGNMENT = 8;
-    private static final int PAGE_TIMELINE = 4;
-    private static final int PAGE_ADDRESS = 8;
-    private static final int PAGE_CONTINUED_BYTES = 16;
-    private static final int SEGMENT_SYSTEM = 24;
-    private static final int RECORD_PREVIOUS = 8;
+    static final int PAGE_TIMELINE = 4;
+    static final int PAGE_ADDRESS = 8;
+    static final int PAGE_CONTINUED_BYTES = 16;
+    static final int RECORD_PREVIOUS = 8;
     /** The record that ends a segment early is the only one that has nothing but its header. */
-    private static final int RECORD_HEADER_BYTES = 24;
-
-    /**
-     * The end of the WAL.
-     *
-     * @param position behind the last byte, which may be within a record
-     * @param sample   bytes from the last page that another history would not have there
-     */
-    record End(long position, Optional<Sample> sample) {}
-
-    /** Some bytes of a segment, in hexadecimal. They begin at this position in the WAL. */
-    record Sample(String segment, long position, long offset, String bytes) {}
+    static final int RECORD_HEADER_BYTES = 24;
+    private static final int SEGMENT_SYSTEM = 24;
+    private static final int CHUNK_PAGES = 8;
 
     /** The segments, the newest first. */
     List<String> segments() throws IOException {
         return TextFiles.names(folder).stream().filter(WalFiles::isSegment).sorted(Comparator.reverseOrder()).toList();
     }
 
-    /** The end on the newest timeline; 0 if there is no WAL. */
-    End end() throws IOException {
+    /** The end on the newest timeline, which may be within a record; 0 if there is no WAL. */
+    long end() throws IOException {
         var names = segments();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
@@ -59,7 +51,7 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
                 return endIn(name);
             }
         }
-        return new End(0, Optional.empty());
+        return 0;
     }
 
     /**
@@ -67,7 +59,7 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
      * later segments behind, but one of its own is not full, and the replay ends there.
      */
     long reachableFrom(long checkpoint) throws IOException {
-        long end = end().position();
+        long end = end();
         var byStart = segments().stream().collect(Collectors.groupingBy(this::startOf));
         for (long start = checkpoint - checkpoint % segmentBytes; start + segmentBytes < end; start += segmentBytes) {
             long reached = start;
@@ -83,11 +75,11 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
 
     private long filledTo(String name) throws IOException {
         long next = startOf(name) + segmentBytes;
-        return page(name, next - pageBytes).isPresent() ? next : endIn(name).position();
+        return page(name, next - pageBytes).isPresent() ? next : endIn(name);
     }
 
     /** PostgreSQL syncs a segment before it begins the next, so only pages that were never flushed can be missing. */
-    private End endIn(String name) throws IOException {
+    private long endIn(String name) throws IOException {
         long valid = startOf(name);
         long invalid = valid + segmentBytes;
         while (invalid - valid > pageBytes) {
@@ -99,10 +91,10 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
             }
         }
         var last = page(name, valid);
-        return last.isEmpty() ? new End(0, Optional.empty()) : endOn(last.get(), name, valid);
+        return last.isEmpty() ? 0 : endOn(last.get(), name, valid);
     }
 
-    private End endOn(ByteBuffer page, String name, long start) throws IOException {
+    private long endOn(ByteBuffer page, String name, long start) throws IOException {
         int header = start % segmentBytes == 0 ? SEGMENT_HEADER_BYTES : PAGE_HEADER_BYTES;
         long continued = Integer.toUnsignedLong(page.getInt(PAGE_CONTINUED_BYTES));
         long offset = header + aligned(continued);
@@ -118,13 +110,7 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
         }
         boolean switched = offset <= pageBytes && (last >= 0 ? page.getInt(last) == RECORD_HEADER_BYTES
                 : continued > 0 && continued < RECORD_HEADER_BYTES && continued % ALIGNMENT == 0);
-        int filled = (int) Math.min(offset, pageBytes);
-        // A record's header has its checksum. Without one, the page has only the rest of a long record.
-        int from = Math.max(last, header);
-        int to = Math.min(filled, from + RECORD_HEADER_BYTES);
-        return new End(switched ? startOf(name) + segmentBytes : start + filled,
-                Optional.of(new Sample(name, start + from, start % segmentBytes + from,
-                        HexFormat.of().formatHex(page.array(), from, to))).filter(_ -> isOwn(page, name)));
+        return switched ? startOf(name) + segmentBytes : start + Math.min(offset, pageBytes);
     }
 
     /** Whether a record begins in the segment before this page. */
@@ -172,6 +158,30 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
         return Optional.empty();
     }
 
+    /** The pages of a history in this folder. */
+    WalStream stream(Timelines timelines) throws IOException {
+        return new WalStream(this, timelines, segments(), this::chunk);
+    }
+
+    private byte[] chunk(String name, long offset) throws IOException {
+        try (var file = new RandomAccessFile(folder.resolve(name).toFile(), "r")) {
+            byte[] bytes = new byte[Math.clamp(file.length() - offset, 0, CHUNK_PAGES * pageBytes)];
+            try {
+                file.seek(offset);
+                file.readFully(bytes);
+                return bytes;
+            } catch (IOException _) {
+                // A replay ends at a bad block too.
+                return new byte[0];
+            }
+        } catch (FileNotFoundException unopened) {
+            if (Files.exists(folder.resolve(name))) {
+                throw unopened;
+            }
+            return new byte[0];
+        }
+    }
+
     /** Empty unless the file has this database's page for that position. */
     private Optional<ByteBuffer> page(String name, long start) throws IOException {
         var page = ByteBuffer.allocate(pageBytes).order(ByteOrder.nativeOrder());
@@ -189,7 +199,7 @@ record WalPages(Path folder, long system, int pageBytes, long segmentBytes) {
         return page.getInt(PAGE_TIMELINE) == timelineOf(name);
     }
 
-    private static int timelineOf(String name) {
+    static int timelineOf(String name) {
         return Integer.parseInt(name, 0, 8, 16);
     }
 

@@ -89,6 +89,32 @@ public final class LocalServer {
         }
     }
 
+    /**
+     * Whether the administrator has restricted the server to {@code localhost}.
+     *
+     * @param reads whether to read the files if that is not known yet
+     */
+    public boolean listensLocally(boolean reads) {
+        if (reads && config.listening().isLocal().isEmpty()) {
+            try {
+                config.listening().linesFor(config.read(directory.version(), List.of("listen_addresses"))
+                        .get("listen_addresses"));
+            } catch (IOException _) {
+                // The start falls back on the valid copy of the files, which may have that setting.
+                return TextFiles.read(resource.data().resolve(ValidCopy.SETTINGS))
+                        .contains("listen_addresses = 'localhost'");
+            }
+        }
+        return config.listening().isLocal().orElse(false);
+    }
+
+    /** Makes such a server listen on these too. One that runs reports that it needs a restart. */
+    public void listenAlsoOn(List<String> addresses) throws IOException {
+        if (config.listening().add(addresses) && postmaster.isPresent() && isOurs()) {
+            reload();
+        }
+    }
+
     /** What is wrong with the configuration files; else empty. */
     public String fileFault() {
         return guard.fault().isEmpty() ? config.rulesFault() : guard.fault();

@@ -37,7 +37,8 @@ record Queries(Sql sql, int version) {
                 and greatest(receive_start_lsn, latest_end_lsn) >= pg_last_wal_replay_lsn()""";
     private static final String FILES = """
             select concat(lower(name)), concat(setting), concat(sourcefile), sourceline, concat(error)
-            from pg_file_settings where concat(sourcefile) !~ '/quorate-postgres/[^/]+/work/(postgresql|base)[.]conf$'
+            from pg_file_settings
+            where concat(sourcefile) !~ '/quorate-postgres/[^/]+/work/(postgresql|base|listen)[.]conf$'
                 or name is null order by seqno""";
     /** It goes by the files, so it needs no reload. A setting that was removed from them is named only in the error. */
     private static final String PENDING = """

@@ -48,6 +48,7 @@ final class ServerConfig {
     private final ConfigSources sources;
     /** Has the cluster's defaults around the administrator's settings. */
     private final Path base;
+    private final ListenAddresses listening;
     /** The server's {@code hba_file}, once that was looked up. */
     private Optional<Path> hba = Optional.empty();
     /** The addresses from which the role is to be admitted, and the rules of cluster.conf. */
@@ -62,10 +63,15 @@ final class ServerConfig {
         file = resource.work().resolve("postgresql.conf");
         base = resource.work().resolve("base.conf");
         sources = new ConfigSources(resource);
+        listening = new ListenAddresses(resource.work());
     }
 
     ConfigSources sources() {
         return sources;
+    }
+
+    ListenAddresses listening() {
+        return listening;
     }
 
     /** Whether cluster.conf must not have this setting. */
@@ -119,9 +125,9 @@ final class ServerConfig {
     boolean writeBase(Map<String, String> own) throws IOException {
         var bound = BOUND.matcher(TextFiles.read(base));
         long bytes = bound.find() ? Long.parseLong(bound.group(1)) << 20 : Upkeep.Retention.boundFor(roomForWal());
-        return TextFiles.update(base, boundLine(bytes) + "\n" + ConfigSources.include(sources.chosen())
-                + (own.getOrDefault("listen_addresses", "localhost").equals("localhost") ? "listen_addresses = '*'\n"
-                        : "")
+        return TextFiles.update(base, boundLine(bytes) + "\n" + ListenAddresses.DEFAULT
+                + ConfigSources.include(sources.chosen())
+                + listening.linesFor(own.getOrDefault("listen_addresses", "*"))
                 + (own.getOrDefault("wal_keep_size", "0").matches("0\\D*") ? keepLine(bytes) + "\n" : ""));
     }
 
@@ -152,9 +158,11 @@ final class ServerConfig {
 
     /** The values that the administrator's files give these settings. */
     Map<String, String> read(int version, List<String> names) throws IOException {
+        var reading = resource.work().resolve("reading.conf");
+        TextFiles.update(reading, ListenAddresses.DEFAULT + ConfigSources.include(sources.chosen()));
         var processes = new LinkedHashMap<String, Process>();
         for (String name : names) {
-            processes.put(name, programs.begin(command(version, sources.chosen(), Stream.of("-C", name))
+            processes.put(name, programs.begin(command(version, reading, Stream.of("-C", name))
                     .toArray(String[]::new)));
         }
         var values = new HashMap<String, String>();

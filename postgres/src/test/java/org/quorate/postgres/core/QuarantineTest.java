@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Control;
@@ -42,6 +43,32 @@ class QuarantineTest {
         """)
     void anOldCopyFollowsUnlessItIsCountedOnOrKept(String role, String mark, String member, boolean follows,
             String because) {
+        var steps = start(role, mark, member, Server.Phase.ABSENT);
+
+        assertThat(steps.contains(new Step.WriteMark(Mark.of(5, Mark.Phase.FOLLOWING)))
+                || steps.contains(new Step.StartServer(true))).as("%s: %s", because, steps).isEqualTo(follows);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECOVERING", "STANDBY"})
+    void theServerOfACopyThatIsHeldIsStopped(Server.Phase phase) {
+        assertThat(start("replica", "3", "a", phase)).containsSubsequence(
+                new Step.Put(new ClusterView.Value("a", Attribute.STATE, "none")),
+                new Step.StopServer(Step.Force.FAST), new Step.Await(false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c, true", "a, false"})
+    void aDamagedCopyOfThePrimaryIsRepairedOnceNobodyCountsOnIt(String member, boolean repaired) {
+        assertThat(start("primary", "3 damaged", member, Server.Phase.ABSENT, Call.Action.STATUS).stream()
+                .anyMatch(Step.AskSource.class::isInstance)).isEqualTo(repaired);
+    }
+
+    private static List<Step> start(String role, String mark, String member, Server.Phase phase) {
+        return start(role, mark, member, phase, Call.Action.START);
+    }
+
+    private static List<Step> start(String role, String mark, String member, Server.Phase phase, Call.Action action) {
         var nodes = List.of("a", "b", "c");
         var view = new ClusterView("a", true, nodes, nodes,
                 new PrimaryRecord(5, "7", 15, 5432, 2, 1, "b", List.of(member)),
@@ -50,14 +77,10 @@ class QuarantineTest {
         var data = new Data(Data.Content.DATABASE, new Control("7", 15, Control.State.ARCHIVE_RECOVERY, 1, 400, 500),
                 Mark.parse(mark), List.of(Data.Flag.STANDBY_SIGNAL), 1, new TreeMap<>(), 0, List.of(),
                 new Inventory.OnDisk(List.of(), 500, "a"));
-        var server = new Server(Server.Phase.ABSENT, false, false, 0, Wiring.DETACHED, Server.Helpers.NONE,
+        var server = new Server(phase, phase != Server.Phase.ABSENT, false, 0, Wiring.DETACHED, Server.Helpers.NONE,
                 Server.Checkpoints.NONE, Optional.empty());
         var instance = new Instance(OPTIONS);
-        instance.begin(new Call(Call.Action.START, "", 3, Moment.START));
-
-        var steps = instance.next(new Facts(Optional.of(view), data, server, Job.NONE, Optional.empty()), Moment.START);
-
-        assertThat(steps.contains(new Step.WriteMark(Mark.of(5, Mark.Phase.FOLLOWING)))
-                || steps.contains(new Step.StartServer(true))).as("%s: %s", because, steps).isEqualTo(follows);
+        instance.begin(new Call(action, "", 3, Moment.START));
+        return instance.next(new Facts(Optional.of(view), data, server, Job.NONE, Optional.empty()), Moment.START);
     }
 }

@@ -3,7 +3,9 @@ package org.quorate.postgres.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,12 @@ import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.proof.Commits;
+import org.quorate.postgres.core.proof.Confirmations;
+import org.quorate.postgres.core.proof.Evidence;
+import org.quorate.postgres.core.proof.WalScan;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
 
@@ -70,7 +77,28 @@ class RecoveryTest {
                 .extracting(instance::role).containsOnly(Instance.Role.NONE);
     }
 
-    private void assertRecovers(Facts facts, Moment now, boolean inPlace) {
+    @ParameterizedTest(name = "{4}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # stranded | b has | in place | marked | because
+          0        | 900   | true     | false  | the replay reaches all that the member has
+          0        | 940   | true     | false  | the member has only the same half of a record
+          0        | 941   | false    | true   | the member has WAL that the replay does not reach
+          0        |       | false    | false  | the member does not answer
+          1        | 900   | false    | false  | there is a commit behind the damage
+        """)
+    void theReplayMustReachAllThatIsKnownToBeCommitted(int stranded, Long received, boolean inPlace, boolean marked,
+            String because) {
+        var facts = withEvidence(crashed(true, "replica", 0, 1000, 1L << 30),
+                new WalScan(900, 940, new Commits(stranded, Instant.EPOCH, Instant.EPOCH), false),
+                Optional.of(received == null ? Map.of() : Map.of("b", received)));
+        instance.begin(new Call(Call.Action.PROMOTE, "", 2, Moment.START));
+
+        var steps = assertRecovers(facts, Moment.START, inPlace);
+
+        assertThat(steps.contains(new Step.WriteMark(Mark.of(2, Mark.Phase.DAMAGED)))).as(because).isEqualTo(marked);
+    }
+
+    private List<Step> assertRecovers(Facts facts, Moment now, boolean inPlace) {
         instance.begin(new Call(Call.Action.STATUS, "", 2, now));
         var steps = instance.next(facts, now);
         if (inPlace) {
@@ -80,6 +108,7 @@ class RecoveryTest {
             assertThat(steps).noneMatch(Step.RecoverServer.class::isInstance)
                     .endsWith(new Step.Answer(Step.Result.FAILURE, "the server has exited"));
         }
+        return steps;
     }
 
     /** Node a is the primary of generation 2, and b its member. */
@@ -95,6 +124,13 @@ class RecoveryTest {
                         Inventory.Condition.WHOLE, freeBytes, 1L << 30)), walBytes, "a"));
         var server = new Server(Server.Phase.ABSENT, true, false, 0, WIRING, Server.Helpers.NONE,
                 Server.Checkpoints.NONE, Optional.empty(), Optional.of(Duration.ofSeconds(age)));
-        return new Facts(Optional.of(view), data, server, Job.NONE, Optional.empty());
+        return withEvidence(new Facts(Optional.of(view), data, server, Job.NONE, Optional.empty()),
+                new WalScan(walBytes, walBytes, Commits.NONE, false), Optional.of(Map.of("b", walBytes)));
+    }
+
+    private static Facts withEvidence(Facts facts, WalScan scan, Optional<Map<String, Long>> received) {
+        return new Facts(facts.view(), facts.data(), facts.server(), Job.NONE, Optional.empty(), Trials.NONE,
+                Optional.empty(), new Evidence(Confirmations.NONE, 0, false, Optional.of(scan),
+                        received.map(TreeMap::new)));
     }
 }

@@ -34,7 +34,7 @@ class WalPagesTest {
             }
             log.save(folder);
 
-            assertThat(pages.end().position()).as("seed " + seed).isEqualTo(log.position);
+            assertThat(pages.end()).as("seed " + seed).isEqualTo(log.position);
             assertThat(pages.endOfRecord(log.last)).as("seed " + seed).isPresent();
             assertThat(pages.continuesAfter(log.last, log.position)).as("seed " + seed).isFalse();
         }
@@ -74,7 +74,7 @@ class WalPagesTest {
 
         var pages = new WalPages(folder, SYSTEM + 1, PAGE, SEGMENT);
 
-        assertThat(pages.end().position()).isZero();
+        assertThat(pages.end()).isZero();
         assertThat(pages.endOfRecord(log.last)).isEmpty();
     }
 

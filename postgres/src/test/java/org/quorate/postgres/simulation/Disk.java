@@ -1,6 +1,7 @@
 package org.quorate.postgres.simulation;
 
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +9,8 @@ import org.quorate.postgres.core.fact.Control;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Inventory;
 import org.quorate.postgres.core.fact.Mark;
+import org.quorate.postgres.core.proof.Comparison;
+import org.quorate.postgres.core.proof.Confirmations;
 
 /** The data directory of a simulated node. */
 final class Disk {
@@ -28,6 +31,10 @@ final class Disk {
     String owner = "";
     /** Whether its tablespace is not mounted. */
     boolean lacksPart;
+    Confirmations confirmations = Confirmations.NONE;
+    Optional<Comparison.Order> order = Optional.empty();
+    /** The commits that the cluster's servers have written here, since the last server that somebody else started. */
+    final Set<Wal.Entry> written = new HashSet<>();
 
     /** As a snapshot of its volume has it, without a backup label. */
     Disk snapshot() {
@@ -40,6 +47,8 @@ final class Disk {
         copy.checkpointTimeline = checkpointTimeline;
         copy.reached = reached;
         copy.owner = owner;
+        copy.confirmations = confirmations;
+        copy.order = order;
         return copy;
     }
 
@@ -48,6 +57,7 @@ final class Disk {
         var copy = new Disk();
         copy.wal = wal.map(Wal::copy);
         copy.mark = mark;
+        copy.order = order;
         copy.room = ModelRoom.at(copy.wal);
         copy.flags.addAll(List.of(Data.Flag.BACKUP, Data.Flag.STANDBY_SIGNAL));
         copy.state = Control.State.ARCHIVE_RECOVERY;

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.postgres.core.Call;
@@ -18,12 +19,16 @@ import org.quorate.postgres.core.fact.Job;
 import org.quorate.postgres.core.fact.LoginReport;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.ScanRequest;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Server.Phase;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Standbys;
 import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.proof.Comparison;
+import org.quorate.postgres.core.proof.Confirmations;
+import org.quorate.postgres.core.proof.Evidence;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
 
@@ -33,6 +38,8 @@ final class Machine {
     Disk disk = new Disk();
     Optional<ModelServer> server = Optional.empty();
     boolean on = true;
+    /** Whether it stays off until somebody switches it on. */
+    boolean keptOff;
     /** Whether it can receive nothing. */
     boolean cutOff;
     /** Whether its supervisor cannot log in. */
@@ -54,6 +61,7 @@ final class Machine {
     private Consumer<Step.Result> caller = _ -> { };
     private Optional<ClusterView> view = Optional.empty();
     private Optional<Source> source = Optional.empty();
+    private Optional<SortedMap<String, Long>> received = Optional.empty();
     private Facts facts;
     /** The server that this supervisor has launched. */
     private Optional<ModelServer> child = Optional.empty();
@@ -85,6 +93,7 @@ final class Machine {
         core.begin(call.get());
         steps.clear();
         source = Optional.empty();
+        received = Optional.empty();
         view = Optional.of(world.view(name));
     }
 
@@ -127,6 +136,8 @@ final class Machine {
             server = Optional.of(new ModelServer(world, this, true));
             server.get().startedByHand = true;
             disk.flags.add(Data.Flag.STARTED_BY_HAND);
+            disk.confirmations = Confirmations.NONE;
+            disk.written.clear();
             server.get().wiring = Wiring.sending(Standbys.NONE, List.of());
         }
     }
@@ -141,6 +152,10 @@ final class Machine {
             crashedAt = Optional.of(world.now);
         }
         crashServer();
+    }
+
+    boolean knowsOfCrash() {
+        return crashedAt.isPresent();
     }
 
     /** As at the end of the agent's {@code stop}. */
@@ -171,30 +186,45 @@ final class Machine {
     private Facts observe() {
         var data = disk.observe(view.orElseThrow().record().timeline(), freeBytes(), capacityBytes,
                 server.isEmpty() || !view.get().hasPrimary() && view.get().record().primary().equals(name));
-        return new Facts(view, data, server.map(running -> new Server(running.phase,
+        var seen = server.map(running -> new Server(running.phase,
                 ours && !running.startedByHand, running.frozen, 5432,
                 knowsWiring ? running.wiring : new Wiring(Optional.empty(), Wiring.Archive.UNKNOWN,
                         running.wiring.standbys(), List.of()), running.helpers(), running.checkpoints,
                 running.session(call.orElseThrow().isCheck()))).orElseGet(() -> new Server(Phase.ABSENT, ours, false, 0,
                 child.filter(_ -> crashedAt.isPresent()).map(ended -> ended.wiring).orElse(Wiring.DETACHED),
                 Server.Helpers.NONE, Server.Checkpoints.NONE, Optional.empty(),
-                crashedAt.map(at -> at.until(world.now)))), job, source,
+                crashedAt.map(at -> at.until(world.now))));
+        return new Facts(view, data, seen, job, source,
                 new Trials("", List.of(), "", LoginReport.NONE, server.flatMap(running -> running.stalledSince)
-                        .map(since -> since.until(world.now)).orElse(Duration.ZERO)), Optional.empty());
+                        .map(since -> since.until(world.now)).orElse(Duration.ZERO)), Optional.empty(),
+                evidence(data, seen));
+    }
+
+    private Evidence evidence(Data data, Server seen) {
+        if (data.content() != Data.Content.DATABASE) {
+            return Evidence.NONE;
+        }
+        var wal = disk.wal.orElseThrow();
+        var request = ScanRequest.of(view.orElseThrow(), data, seen, call.orElseThrow().action() == Call.Action.PROMOTE)
+                .filter(_ -> job.state() == Job.State.NONE && world.scansWal);
+        boolean slow = request.isPresent() && world.chance(0.1);
+        return new Evidence(data.has(Data.Flag.STARTED_BY_HAND) ? Confirmations.NONE : disk.confirmations,
+                wal.forks(wal.timeline()).values().stream().max(Long::compare).orElse(0L), slow,
+                request.filter(_ -> !slow).map(_ -> world.commits.scan(wal)), received);
     }
 
     /** Returns whether another step may follow at once. */
     private boolean take(Step step) {
         boolean routine = step instanceof Step.Await || step instanceof Step.Answer(_, String why) && why.isEmpty()
                 || step instanceof Step.CreateSlot || step instanceof Step.RememberSlots
-                || step instanceof Step.AdvanceSlot
+                || step instanceof Step.AdvanceSlot || step instanceof Step.NoteConfirmed note && !note.awaited()
                 || step instanceof Step.Put(var value) && value.attribute() == Attribute.LAG;
         if (!routine) {
             world.trace("    " + name + " " + step);
         }
         boolean mayFail = step instanceof Step.Put || step instanceof Step.WriteMark || step instanceof Step.Configure
                 || step instanceof Step.StartServer || step instanceof Step.Promote
-                || step instanceof Step.RecoverServer
+                || step instanceof Step.RecoverServer || step instanceof Step.NoteConfirmed
                 || step instanceof Step.Await && call.orElseThrow().action() == Call.Action.DEMOTE;
         if (mayFail && world.strikes(0.005) || !carryOut(step)) {
             world.trace("    which fails");
@@ -214,6 +244,15 @@ final class Machine {
                 return world.store(this, record);
             }
             case Step.WriteMark(var mark) -> disk.write(mark);
+            case Step.NoteConfirmed(var all, boolean awaited) ->
+                    disk.confirmations = awaited || world.chance(0.9) ? Confirmations.parse(all.text())
+                            : disk.confirmations;
+            case Step.NoteOrder() -> disk.order = Optional.of(new Comparison.Order(disk.wal.orElseThrow().end(),
+                    world.commits.now()));
+            case Step.CompareWal(var record) -> source = Optional.of(primary(record).filter(_ -> world.chance(0.8))
+                    .map(primary -> source.orElseThrow().with(world.commits.compare(disk, primary)))
+                    .orElse(new Source(Source.COMPARING, source.orElseThrow().oldestWal())));
+            case Step.AskReplicas(_, var nodes) -> received = Optional.of(receivedBy(nodes));
             case Step.RemoveRequests() ->
                     disk.flags.removeAll(List.of(Data.Flag.PROMOTE_REQUEST, Data.Flag.CLONE_REQUEST));
             case Step.StartServer(boolean asStandby) -> start(asStandby);
@@ -252,7 +291,7 @@ final class Machine {
             });
             case Step.AskSource(var record) -> source = Optional.of(primary(record).map(primary -> new Source(
                     primary.checkpointTimeline < record.timeline() ? "no checkpoint" : "",
-                    primary.wal.orElseThrow().oldest, contradicts(primary.wal.get(), record.timeline())))
+                    primary.wal.orElseThrow().oldest + 1, contradicts(primary.wal.get(), record.timeline())))
                     .orElse(new Source("no connection", 0)));
             case Step.StartClone start -> {
                 requireNoMarkOfPromotion();
@@ -276,11 +315,20 @@ final class Machine {
             }
             case Step.BoundSlots(long bytes) -> disk.room.bound = bytes;
             case Step.RememberSlots(var slots) -> disk.room.remembered = slots;
-            case Step.Say _, Step.EnsureRole _, Step.EndForeignSenders _ -> { }
+            case Step.Say _, Step.EnsureRole _, Step.EndForeignSenders _, Step.ForgetLaterTimelines _ -> { }
             case Step.StoreArchive _, Step.MarkWal _, Step.FetchWal _, Step.PutAside _, Step.CompareWithArchive _ ->
                     throw new AssertionError("this model has no archive");
         }
         return true;
+    }
+
+    private SortedMap<String, Long> receivedBy(List<String> nodes) {
+        var answers = new TreeMap<String, Long>();
+        int timeline = disk.wal.orElseThrow().timeline();
+        nodes.stream().map(world::machine).filter(other -> other.isIn(Phase.STANDBY) && !other.cutOff
+                && !other.server.orElseThrow().frozen).forEach(other -> answers.put(other.name, other.disk.wal
+                        .filter(wal -> wal.timeline() == timeline).map(wal -> wal.end() + wal.partial).orElse(0L)));
+        return answers;
     }
 
     private boolean contradicts(Wal theirs, int timeline) {
@@ -328,7 +376,7 @@ final class Machine {
 
     private boolean finishJob() {
         if (job.kind() == Job.Kind.INSTALL) {
-            disk = disk.staged.orElseThrow();
+            overwrite(disk.staged.orElseThrow());
             return true;
         }
         cloned = primary(jobRecord).filter(_ -> !world.strikes(0.1)).map(Disk::backup);
@@ -340,10 +388,18 @@ final class Machine {
                 return false;
             }
             World.require(own.agreesWith(theirs, fork), "pg_rewind misses changes on " + name);
-            disk = cloned.get();
+            overwrite(cloned.get());
             disk.flags.add(Data.Flag.REWINDING);
         }
         return cloned.isPresent();
+    }
+
+    private void overwrite(Disk next) {
+        var old = disk;
+        disk = next;
+        if (!old.flags.contains(Data.Flag.CLONE_REQUEST)) {
+            old.wal.ifPresent(wal -> world.commits.overwritten(name, wal));
+        }
     }
 
     private void accept(Mark mark) {

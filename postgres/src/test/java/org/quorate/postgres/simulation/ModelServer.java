@@ -68,6 +68,10 @@ final class ModelServer {
         this.machine = machine;
         this.asStandby = asStandby;
         wal = machine.disk.wal.orElseThrow();
+        if (wal.damaged.isPresent()) {
+            wal.cutTo(wal.readable().size());
+            machine.disk.reached = Math.min(machine.disk.reached, wal.entries.size());
+        }
         wal.histories.tailMap(wal.timeline() + 1).clear();
         wal.keepTorn();
         // A primary goes on behind half a record, which its replicas may have.
@@ -256,6 +260,10 @@ final class ModelServer {
             wal.partial = LARGE_RECORD_BYTES;
         } else if (world.chance(0.2)) {
             waiting.add(wal.append(world.nextId(), wal.timeline()));
+            world.commits.written(waiting.getLast());
+            if (!startedByHand) {
+                machine.disk.written.add(waiting.getLast());
+            }
         }
         long confirmed = !commitsWait ? Long.MAX_VALUE : standbys().filter(ModelServer::confirms)
                 .mapToLong(one -> one.link.get().flushed).max().orElse(0);

@@ -2,6 +2,7 @@ package org.quorate.postgres.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +18,8 @@ final class Wal {
     long partial;
     /** The position before which it has been removed. */
     long oldest;
+    /** The record that the disk no longer returns whole. A server that starts drops it, and all behind it. */
+    Optional<Entry> damaged = Optional.empty();
     /** The end of half a record that a standby has dropped, but which is still in the files of that timeline. */
     private Entry torn = new Entry(0, 0, 0);
 
@@ -36,7 +39,31 @@ final class Wal {
         copy.partial = partial;
         copy.oldest = oldest;
         copy.torn = torn;
+        copy.damaged = damaged;
         return copy;
+    }
+
+    /** The records before the damage. */
+    List<Entry> readable() {
+        return entries.subList(0, damaged.map(entries::indexOf).orElse(entries.size()));
+    }
+
+    /** Loses the last records without a trace. */
+    void cutTo(int count) {
+        entries.subList(count, entries.size()).clear();
+        partial = 0;
+        torn = new Entry(0, 0, 0);
+        damaged = Optional.empty();
+    }
+
+    /** The number of records with which both begin. */
+    int sharedWith(Wal other) {
+        int count = 0;
+        while (count < Math.min(entries.size(), other.entries.size())
+                && entries.get(count).equals(other.entries.get(count))) {
+            count++;
+        }
+        return count;
     }
 
     /** To be called before {@link #partial} shrinks. */

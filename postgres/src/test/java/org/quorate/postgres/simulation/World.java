@@ -32,13 +32,18 @@ final class World {
     Moment now = Moment.START;
     /** How often a crashed primary has come back where it was. */
     int recoveries;
+    /** Whether the election was misled, so that a primary may lack commits. They must still stay on some disk. */
+    boolean misled;
+    /** Whether the supervisors verify their WAL. */
+    boolean scansWal = true;
+    final CommitLog commits = new CommitLog(this);
 
-    private final ModelManager manager = new ModelManager(this);
+    final ModelManager manager = new ModelManager(this);
     final Administrator administrator = new Administrator(this, manager);
     private final SnapshotDba dba = new SnapshotDba(this, manager);
     final Housekeeper housekeeper = new Housekeeper(this);
     private final Deque<String> trace = new ArrayDeque<>();
-    private final List<Wal.Entry> acknowledged = new ArrayList<>();
+    private final List<Wal.Entry> acknowledged = commits.acknowledged;
     /** The members whose data an administrator has replaced behind the record's back. */
     private final Set<String> replaced = new HashSet<>();
     private ClusterView shared;
@@ -53,8 +58,12 @@ final class World {
     record Totals(int commits, int promotions, int recoveries) {}
 
     World(long seed) {
+        this(seed, 2, 4);
+    }
+
+    World(long seed, int fewestNodes, int mostNodes) {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
-        var names = List.of("a", "b", "c", "d").subList(0, 2 + random.nextInt(3));
+        var names = List.of("a", "b", "c", "d").subList(0, random.nextInt(fewestNodes, mostNodes + 1));
         var modes = List.of(Options.Synchronous.ON, Options.Synchronous.ON, Options.Synchronous.STRICT);
         Supplier<List<String>> last = () -> names.size() > 2 && chance(0.15) ? List.of(names.getLast()) : List.of();
         options = new Options("data", "log", modes.get(random.nextInt(modes.size())), Duration.ofSeconds(30),
@@ -66,9 +75,9 @@ final class World {
         machines.getFirst().disk.wal = Optional.of(first);
     }
 
-    /** Faults for a while, and then none. Fails with the end of the trace. */
+    /** Faults for a while, and then none. */
     Totals run() {
-        try {
+        return traced(() -> {
             stormy = true;
             double faults = 0.002 + random.nextDouble() * 0.03;
             for (int tick = 0; tick < STORM_TICKS; tick++) {
@@ -87,7 +96,15 @@ final class World {
                 calm();
             }
             dba.work();
+            new FailingDisk(this).strike();
             return new Totals(acknowledged.size(), promotions, recoveries);
+        });
+    }
+
+    /** Fails with the end of the trace. */
+    <T> T traced(Supplier<T> work) {
+        try {
+            return work.get();
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(String.join("\n", trace) + "\n" + options + "\n" + shared.record().text() + "\n"
                     + failure, failure);
@@ -134,12 +151,13 @@ final class World {
         now = now.plus(TICK);
         administrator.tick();
         dba.tick();
+        machines.stream().filter(_ -> !misled && chance(0.01)).forEach(commits::discardIfKept);
         manager.tick();
         for (var machine : machines) {
             if (machine.on) {
                 machine.tick();
             } else {
-                machine.on = !housekeeper.keepsOff(machine) && chance(0.005);
+                machine.on = !housekeeper.keepsOff(machine) && !machine.keptOff && chance(0.005);
             }
         }
     }
@@ -233,7 +251,7 @@ final class World {
     }
 
     private void requireAllCommits(Machine machine) {
-        require(hasAllCommits(machine), machine.name + " is promoted, and lacks an acknowledged commit");
+        require(misled || hasAllCommits(machine), machine.name + " is promoted, and lacks an acknowledged commit");
     }
 
     boolean hasAllCommits(Machine machine) {
@@ -250,7 +268,7 @@ final class World {
     /** A node that has the last commit has the earlier ones, since no copy follows another history. */
     private void requireTrueRecord() {
         replaced.retainAll(durable.members());
-        require(acknowledged.isEmpty() || durable.members().isEmpty() || !replaced.isEmpty()
+        require(misled || acknowledged.isEmpty() || durable.members().isEmpty() || !replaced.isEmpty()
                 || !durable.equals(shared.record()) || durable.members().stream()
                         .anyMatch(node -> has(node, acknowledged.getLast())), "no member has the last commit");
     }
@@ -273,6 +291,18 @@ final class World {
         return !fails;
     }
 
+    /** The stored values, as the disk of a node has them that is switched off now. */
+    ClusterView storedValues() {
+        return new ClusterView("", true, shared.nodes(), shared.online(), durable,
+                shared.values().stream().filter(value -> value.attribute() == Attribute.WATERMARK).toList());
+    }
+
+    /** Puts other stored values in force, behind the back of the instances. */
+    void impose(ClusterView values) {
+        shared = values;
+        durable = values.record();
+    }
+
     ClusterView view(String self) {
         return new ClusterView(self, true, shared.nodes(),
                 machines.stream().filter(one -> one.on).map(one -> one.name).toList(), shared.record(),
@@ -281,7 +311,7 @@ final class World {
 
     void put(ClusterView.Value value) {
         var state = NodeState.parse(value.attribute() == Attribute.STATE ? value.text() : "");
-        if (state.kind() == NodeState.Kind.POSITION) {
+        if (state.kind() == NodeState.Kind.POSITION && !misled) {
             require(acknowledged.stream().filter(commit -> commit.end() <= state.position())
                     .allMatch(commit -> has(value.node(), commit)), value.node() + " claims commits that it lacks");
         }

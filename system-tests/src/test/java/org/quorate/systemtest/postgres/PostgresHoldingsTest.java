@@ -61,8 +61,10 @@ class PostgresHoldingsTest extends OnPostgresNodes {
         switchOver(a, b);
         cluster.awaitSynchronous(a);
         assertThat(b.sql(SLOTS) + " " + b.sql("select count(*) from cache")).isEqualTo("barman 0");
+        b.sql("insert into cache default values");
+        cluster.checkUntil(() -> holdings(b).endsWith("unlogged=postgres.public.cache,postgres.public.n"));
         b.sql("alter table cache set logged; drop sequence n");
-        cluster.checkUntil(() -> holdings(b).endsWith("closed.*") && holdings(b).contains("sole= ")
+        cluster.checkUntil(() -> holdings(b).equals("1 sole= copied=barman unlogged=")
                 && holdings(a).equals("1 sole= copied=barman unlogged="));
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ final class Commits implements AutoCloseable {
     private final Nodes nodes;
     private final Process loop;
     private final Queue<Commit> acknowledged = new ConcurrentLinkedQueue<>();
+    private final Set<String> givenUp = new HashSet<>();
 
     private record Commit(String number, long nanos) {}
 
@@ -36,6 +39,11 @@ final class Commits implements AutoCloseable {
     /** The longest time without a commit, from before the event until commits flow again after it. */
     Duration pauseDuring(Runnable event) {
         awaitMore();
+        return pauseFrom(event);
+    }
+
+    /** The same if no commits flow before the event. */
+    Duration pauseFrom(Runnable event) {
         int before = acknowledged.size() - 1;
         event.run();
         awaitMore();
@@ -47,6 +55,13 @@ final class Commits implements AutoCloseable {
         return Duration.ofNanos(longest);
     }
 
+    /** The commits during an event are not owed, because an administrator is going to give them up. */
+    void giveUp(Runnable event) {
+        int before = acknowledged.size();
+        event.run();
+        acknowledged.stream().skip(before).map(Commit::number).forEach(givenUp::add);
+    }
+
     /** Asks the primary, at the service's address. */
     void assertNoneLost() {
         assertAllIn(() -> nodes.site().client().run(Duration.ofSeconds(30), "psql", "-XAt", "-h", Nodes.ADDRESS, "-U",
@@ -55,7 +70,7 @@ final class Commits implements AutoCloseable {
 
     /** Compares the commits up to now with the rows of a table that is read afterwards. */
     void assertAllIn(Supplier<String> table) {
-        var numbers = acknowledged.stream().map(Commit::number).toList();
+        var numbers = acknowledged.stream().map(Commit::number).filter(one -> !givenUp.contains(one)).toList();
         var rows = table.get().lines().collect(Collectors.toSet());
         assertThat(numbers).isNotEmpty();
         var lost = numbers.stream().filter(number -> !rows.contains(number)).toList();

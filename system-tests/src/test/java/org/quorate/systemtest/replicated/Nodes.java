@@ -32,6 +32,7 @@ final class Nodes implements AutoCloseable {
 
     private final Site site;
     private final Path reports;
+    private final List<Integer> all;
     private int version = 1;
     private boolean underSystemd;
 
@@ -41,11 +42,26 @@ final class Nodes implements AutoCloseable {
     }
 
     private Nodes(Path tree, Path disks, Path folder, String name) throws IOException {
+        this(tree, disks, folder, name, ALL);
+    }
+
+    private Nodes(Path tree, Path disks, Path folder, String name, List<Integer> all) throws IOException {
+        this.all = all;
         Needs.root();
         Needs.tree();
-        site = Sites.build(new Site.Plan(Build.HOME, tree, disks, ALL.size(), folder.resolve("claim"), false));
+        site = Sites.build(new Site.Plan(Build.HOME, tree, disks, all.size(), folder.resolve("claim"), false));
         reports = Build.HOME.resolve("system-tests/target/replicated").resolve(name);
         site.blades().forEach(Blade::powerOn);
+    }
+
+    /** Only node1 and node2, with {@code two_node}. */
+    static Nodes pair(Path folder, String name) throws IOException {
+        Path disk = Files.createDirectories(folder.resolve("disks/disk"));
+        Output.of(LIMIT, List.of("cp", "-RLp", DISKS + "/disk/.", disk.toString())).text();
+        Path conf = disk.resolve("etc/cluster/cluster.conf");
+        Files.writeString(conf, Files.readString(conf).replace("<cman>", "<cman two_node=\"1\" expected_votes=\"1\">")
+                .replaceFirst("(?s)<clusternode name=\"node3\".*?</clusternode>", ""));
+        return new Nodes(Build.TREE, disk.getParent(), folder, name, List.of(1, 2));
     }
 
     /** Nodes that each have a tree on their own disk, where a test can replace it. */
@@ -71,8 +87,16 @@ final class Nodes implements AutoCloseable {
     /** Waits for the daemons. Tests change the servers' files, so these must not be the machine's own. */
     void awaitBoot() {
         assumeTrue(sh(1, "stat -f -c %T /etc /var | sort -u").equals("overlayfs"), "needs overlays on /etc and /var");
-        await("three members", () -> run(1, "clustat -x").out().lines()
-                .filter(line -> line.contains(" rgmanager=\"1\"")).count() == ALL.size());
+        awaitMembers();
+    }
+
+    void awaitMembers() {
+        await("all members", () -> run(1, "clustat -x").out().lines()
+                .filter(line -> line.contains(" rgmanager=\"1\"")).count() == all.size());
+    }
+
+    List<Integer> all() {
+        return all;
     }
 
     Site site() {
@@ -108,7 +132,7 @@ final class Nodes implements AutoCloseable {
     }
 
     String clustat() {
-        return ALL.stream().filter(node -> blade(node).isOn()).map(node -> run(node, "clustat").out())
+        return all.stream().filter(node -> blade(node).isOn()).map(node -> run(node, "clustat").out())
                 .filter(text -> text.contains("service:db")).findFirst().orElse("");
     }
 
@@ -119,12 +143,12 @@ final class Nodes implements AutoCloseable {
 
     /** Waits until the service is started with all other nodes as replicas, and returns the primary. */
     int awaitReplicas(String regex) {
-        await("a primary and two replicas", () -> {
+        await("a primary and its replicas", () -> {
             String now = clustat();
             return now.lines().anyMatch(line -> line.matches(" *service:db +node. +started.*"))
-                    && ALL.stream().filter(node -> shows(now, node, "replica" + regex)).count() == 2;
+                    && all.stream().filter(node -> shows(now, node, "replica" + regex)).count() == all.size() - 1;
         });
-        var holders = ALL.stream().filter(node -> sh(node, "ip -o address").contains(ADDRESS + "/")).toList();
+        var holders = all.stream().filter(node -> sh(node, "ip -o address").contains(ADDRESS + "/")).toList();
         assertThat(holders).hasSize(1);
         return holders.getFirst();
     }

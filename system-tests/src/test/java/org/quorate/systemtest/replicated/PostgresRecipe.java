@@ -20,7 +20,7 @@ final class PostgresRecipe {
         return nodes.sh(node, "cd /; setpriv --reuid postgres psql -XAtqc \"" + statement + "\"");
     }
 
-    /** Follows the page, and waits until node1 is the primary of two replicas. */
+    /** Follows the page, and waits until node1 is the primary of the others. */
     static void setUp(Nodes nodes) throws IOException {
         setUp(nodes, "");
     }
@@ -29,10 +29,10 @@ final class PostgresRecipe {
     static void setUp(Nodes nodes, String attributes) throws IOException {
         nodes.awaitBoot();
         for (var command : Page.of(PAGE).section("Setting it up")) {
-            var where = command.where().equals("node") ? Nodes.ALL : List.of(command.node());
-            where.forEach(node -> nodes.sh(node, command.line()));
+            var where = command.where().equals("node") ? nodes.all() : List.of(command.node());
+            where.stream().filter(nodes.all()::contains).forEach(node -> nodes.sh(node, command.line()));
         }
-        Nodes.ALL.forEach(node -> nodes.sh(node,
+        nodes.all().forEach(node -> nodes.sh(node,
                 "echo 'host all postgres 192.168.96.0/20 trust' >> /etc/postgresql/15/main/pg_hba.conf"));
         nodes.addService(Page.of(PAGE).block("xml").replace("<postgres ", "<postgres " + attributes + " "));
         assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(1);

@@ -62,6 +62,14 @@ public record Data(Content content, Control control, Optional<Mark> mark, List<F
         return flags.contains(flag);
     }
 
+    /**
+     * Whether it is a primary that can go on without a recovery. It would overwrite the WAL that an older data
+     * directory finds behind its last checkpoint.
+     */
+    public boolean hasStoppedCleanly() {
+        return control.state() == Control.State.SHUT_DOWN && onDisk.walEnd() <= control.reached();
+    }
+
     /** Whether an administrator has ordered that this copy become the database. */
     public boolean isForced() {
         return content == Content.DATABASE && has(Flag.PROMOTE_REQUEST);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param walEnd   where its WAL ends, perhaps within a record; 0 if neither the disk nor the server was asked
  * @param parts    the data directory, pg_wal and the tablespaces, in that order; none without a database
  * @param slots    present only in a check of a server that answers
- * @param unlogged the unlogged tables, in such a check of a primary
+ * @param unlogged the unlogged tables that are not empty, in such a check of a primary
  */
 public record Inventory(String system, int timeline, long walEnd, List<Part> parts, Optional<List<Upkeep.Slot>> slots,
         List<String> unlogged) {

@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * The file {@code quorate.generation}, which marks a data directory as the cluster's. Format 1, of release 0.3.0, has
- * the first two phases; format 3 adds {@link Phase#MANUAL} to those of format 2, and format 4 {@link Phase#DIVERGED}.
+ * the first two phases; format 3 adds {@link Phase#MANUAL} to those of format 2, format 4 {@link Phase#DIVERGED},
+ * and format 5 {@link Phase#DAMAGED}.
  *
  * @param generation the last one in which the copy followed the primary, or was it
  * @param detail     a number that some phases need; else 0
@@ -17,7 +18,7 @@ public record Mark(int generation, Phase phase, int detail) {
     public static final Mark OUTDATED = of(0, Phase.FOLLOWING);
 
     private static final Pattern FORM = Pattern.compile(
-            "([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual|diverged)(?: ([0-9]{1,9}))?)?");
+            "([0-9]{1,9})(?: (promoting|carried|forked|adopted|restored|manual|diverged|damaged)(?: ([0-9]{1,9}))?)?");
 
     /** How far the copy can be trusted. */
     public enum Phase {
@@ -45,7 +46,9 @@ public record Mark(int generation, Phase phase, int detail) {
          */
         MANUAL,
         /** Its WAL differs from the primary's on the same timeline, which neither PostgreSQL nor pg_rewind can see. */
-        DIVERGED
+        DIVERGED,
+        /** It could not replay WAL that it was known to have had, and its disk alone no longer shows that. */
+        DAMAGED
     }
 
     /** For a phase without a detail. */
@@ -70,6 +73,6 @@ public record Mark(int generation, Phase phase, int detail) {
     /** Whether the data directory must have {@code standby.signal} with this mark. */
     public boolean needsStandbySignal() {
         return phase == Phase.FOLLOWING || phase == Phase.CARRIED || phase == Phase.RESTORED
-                || phase == Phase.DIVERGED;
+                || phase == Phase.DIVERGED || phase == Phase.DAMAGED;
     }
 }

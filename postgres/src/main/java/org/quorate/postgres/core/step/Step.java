@@ -8,6 +8,7 @@ import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Wiring;
+import org.quorate.postgres.core.proof.Confirmations;
 
 /** An action for the supervisor. It carries out a list of them in order, up to the first that fails. */
 public sealed interface Step {
@@ -38,6 +39,16 @@ public sealed interface Step {
     /** Replaces the mark durably, after creating {@code standby.signal} if the mark needs it. */
     record WriteMark(Mark mark) implements Step {}
 
+    /**
+     * Replaces the copy's notes on its commits.
+     *
+     * @param awaited whether they must be on the disk before the next step. Otherwise the write may be left out
+     */
+    record NoteConfirmed(Confirmations all, boolean awaited) implements Step {}
+
+    /** Notes in the copy that an administrator has made it the database now. */
+    record NoteOrder() implements Step {}
+
     /** Removes {@code quorate.promote} and {@code quorate.clone}. */
     record RemoveRequests() implements Step {}
 
@@ -61,6 +72,9 @@ public sealed interface Step {
 
     /** Ends a pause of the replay. */
     record ResumeReplay() implements Step {}
+
+    /** Removes the histories of later timelines. Any standby would follow the newest, and drop the copy's own WAL. */
+    record ForgetLaterTimelines() implements Step {}
 
     /** Keeps the next promotion from taking the number of this timeline or a lower one. */
     record ReserveTimelines(int last) implements Step {}
@@ -94,6 +108,12 @@ public sealed interface Step {
 
     /** Asks the record's primary whether it can be copied. */
     record AskSource(PrimaryRecord record) implements Step {}
+
+    /** Compares the WAL of the copy with that of the record's primary, which has just been asked. */
+    record CompareWal(PrimaryRecord record) implements Step {}
+
+    /** Asks the servers of these nodes how much WAL they have received. */
+    record AskReplicas(PrimaryRecord record, List<String> nodes) implements Step {}
 
     /**
      * Begins a clone of the record's primary.

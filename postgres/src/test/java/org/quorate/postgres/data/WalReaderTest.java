@@ -1,0 +1,109 @@
+package org.quorate.postgres.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.quorate.postgres.core.proof.Commits;
+import org.quorate.postgres.core.proof.Comparison;
+import org.quorate.postgres.core.proof.Confirmations;
+
+/** Random WAL with checksums, written over an earlier one as a standby does. */
+class WalReaderTest {
+    private static final int SEEDS = 300;
+
+    private static Random random(int seed) {
+        return new Random(seed * 0x9E3779B97F4A7C15L);
+    }
+
+    @Test
+    void aScanEndsBehindTheLastRecordAndTakesNoOldOneForMore() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var wal = new WrittenWal(random(seed)).append(1 + seed % 40);
+
+            var scan = new WalReader(wal.stream()).scan(WrittenWal.START, true);
+
+            assertThat(scan.end()).as("seed " + seed).isEqualTo(wal.end());
+            assertThat(scan.stranded()).as("seed " + seed).isEqualTo(Commits.NONE);
+        }
+    }
+
+    @Test
+    void aScanEndsAtAChangedByteAndCountsTheCommitsBehindIt() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var wal = new WrittenWal(random(seed)).append(30);
+            int victim = 1 + seed % 25;
+            wal.changeChecksum(victim);
+
+            var scan = new WalReader(wal.stream()).scan(WrittenWal.START, true);
+
+            assertThat(scan.end()).as("seed " + seed).isEqualTo(wal.endOf(victim - 1));
+            assertThat(scan.reach()).as("seed " + seed).isLessThan(wal.endOf(victim));
+            assertThat(scan.stranded()).as("seed " + seed).isEqualTo(wal.commitsFrom(victim + 1));
+        }
+    }
+
+    @Test
+    void aSampleIsOfAWholeRecord() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var wal = new WrittenWal(random(seed)).append(10);
+
+            var sample = new WalReader(wal.stream()).sample(wal.end() + WrittenWal.PAGE).orElseThrow();
+
+            assertThat(wal.starts()).as("seed " + seed).contains(sample.position());
+        }
+    }
+
+    @Test
+    void aForkIsFoundByTheBytesIfTheTimelinesHaveTheSameNumbers() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var own = new WrittenWal(random(seed)).append(15).commit();
+            var theirs = new WrittenWal(random(seed)).append(15).commit();
+            long fork = own.end();
+            own.reseed(-seed - 1).append(seed % 15).commit();
+            theirs.reseed(seed + SEEDS).append(seed % 11);
+
+            var comparison = compare(own, theirs);
+
+            assertThat(comparison.fork()).as("seed " + seed).isEqualTo(fork);
+            assertThat(comparison.hidden()).isTrue();
+            assertThat(comparison.ownCommits()).as("seed " + seed).isEqualTo(own.commitsFrom(16));
+            assertThat(comparison.theirs()).as("seed " + seed).isEqualTo(theirs.commitsFrom(16));
+        }
+    }
+
+    @Test
+    void anOlderCopyHasNothingOfItsOwn() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var comparison = compare(new WrittenWal(random(seed)).append(1 + seed % 20),
+                    new WrittenWal(random(seed)).append(20));
+
+            assertThat(comparison.own()).as("seed " + seed).isEmpty();
+            assertThat(comparison.hidden()).isFalse();
+        }
+    }
+
+    @Test
+    void walThatCannotBeReadBehindTheForkIsReported() throws IOException {
+        var own = new WrittenWal(random(1)).append(20);
+        var theirs = new WrittenWal(random(1)).append(10);
+        own.changeChecksum(10);
+        var history = new Timelines(2, new TreeMap<>(Map.of(1, theirs.end())));
+
+        var comparison = new WalComparison(own.stream(), theirs.stream(history), theirs.end())
+                .compare(own.end(), 0, Confirmations.NONE, Optional.empty());
+
+        assertThat(comparison.own()).isEqualTo(
+                List.of(new Comparison.Tail(1, own.commitsFrom(11), theirs.end() + 1, false)));
+    }
+
+    private static Comparison compare(WrittenWal own, WrittenWal theirs) throws IOException {
+        return new WalComparison(own.stream(), theirs.stream(), theirs.end())
+                .compare(own.end(), 0, Confirmations.NONE, Optional.empty());
+    }
+}
