@@ -2,9 +2,14 @@
  * The rule for rgmanager's stored values, for Spin. docs/dev/stored-values.md explains it, and says how to run this.
  *
  * Any set of managers may be in a quorum at any time. That covers stopped rgmanagers, a quorum disk or arbiter, last
- * node standing and overrides. WRONG(...) is false unless a short cut is switched on.
+ * node standing and overrides. WRONG(...) is false unless a short cut is switched on. An administrator may force
+ * FORCES starts, at most two.
  */
-mtype = { FORMER_RELEASE, WRITE_BEFORE_RECORD, RECORD_BEFORE_STORED, MAJORITY_OF_VIEW, NEWCOMER_KEEPS }
+mtype = { FORMER_RELEASE, WRITE_BEFORE_RECORD, RECORD_BEFORE_STORED, MAJORITY_OF_VIEW, NEWCOMER_KEEPS,
+    NO_RIVALS, FORCE_ALWAYS_WINS }
+#ifndef FORCES
+#define FORCES 0
+#endif
 #ifndef SHORT_CUT
 #define SHORT_CUT 0
 #endif
@@ -17,9 +22,13 @@ mtype = { FORMER_RELEASE, WRITE_BEFORE_RECORD, RECORD_BEFORE_STORED, MAJORITY_OF
 #define MAJORITY       (NODES / 2 + 1)
 #define EACH(n)        for (n : 0 .. NODES - 1)
 #define WHEN(condition, action)  if :: (condition) -> action :: else fi
+#define ERA_STEP       16
 
-/* A copy. Its stamp is era and writes. A blank one has no view. */
-typedef Copy { byte era, writes, view, value }
+/*
+ * A copy. Its stamp is era and writes. A blank one has no view. The last three are sets: the forced starts that it has,
+ * those that came before its last cold start, and the values of its branch.
+ */
+typedef Copy { byte era, writes, view, value, forces, resumed, branch }
 /* The keepers in a voting record. */
 typedef Keepers { byte era, nodes, needed }
 
@@ -32,12 +41,16 @@ byte recorded[NODES];       /* the highest era in each node's voting records */
 byte informed;              /* the nodes that know of that takeover */
 byte confirmed, written;    /* the highest value that was confirmed, and that was written */
 byte steps;
+byte forced, forcedEra[2];  /* the number of forced starts, and the first era of each */
+byte wanted;                /* the set of confirmed values */
+byte following;             /* the values that follow the first forced start */
+byte abandoned_by[2];       /* the values that each gives up */
 
 /* The variables of one step. */
 Keepers seen;
 byte met, sources, stored, top, last;
-bool enough, takeover;
-hidden int n, best;
+bool enough, takeover, rivals;
+hidden int n, m, best, running, leading, missing;
 hidden Copy reported[NODES];
 
 inline choose(subset, from) {
@@ -46,7 +59,10 @@ inline choose(subset, from) {
     skip
 }
 
-inline assign(to, from) { to.era = from.era; to.writes = from.writes; to.view = from.view; to.value = from.value }
+inline assign(to, from) {
+    to.era = from.era; to.writes = from.writes; to.view = from.view; to.value = from.value;
+    to.forces = from.forces; to.resumed = from.resumed; to.branch = from.branch
+}
 inline name(to, from) { to.era = from.era; to.nodes = from.nodes; to.needed = from.needed }
 
 inline store() {
@@ -63,6 +79,33 @@ inline take_newest_of(set) {
     assign(table, reported[best])
 }
 
+/* The forced starts of copy b that copy a lacks. */
+#define MISSED(a, b)   (reported[b].forces & ~reported[a].forces)
+
+/* Rivals.among. */
+inline compare() {
+    leading = stored; rivals = false;
+    EACH(n) { EACH(m) {
+        missing = MISSED(n, m) >> 1;
+        WHEN(IN(stored, m) && !IN(running, n) && n != best && MISSED(n, m) && !MISSED(m, n) &&
+            reported[n].era < forcedEra[missing] && (!IN(reported[n].resumed, missing) || WRONG(FORCE_ALWAYS_WINS)),
+            leading = leading & ~(1 << n))
+    } }
+    EACH(n) { EACH(m) {
+        WHEN(IN(leading, n) && IN(leading, m) && MISSED(n, m) && !WRONG(NO_RIVALS), rivals = true)
+    } }
+    skip
+}
+
+/* AttributeTable.force. */
+inline force() {
+    top = ((top + 1) / ERA_STEP + 1) * ERA_STEP - 1;
+    forcedEra[forced] = top + 1;
+    abandoned_by[forced] = wanted & ~table.branch & ~(IN(table.forces, 0) -> 0 : following);
+    table.forces = table.forces | 1 << forced;
+    forced++; sources = 0; keeping = met; enough = true
+}
+
 /* ReadQuorum.of. */
 inline read() {
     stored = 0; top = 0; last = 0;
@@ -74,8 +117,9 @@ inline read() {
     }
     EACH(n) { WHEN(IN(met, n) && reported[n].era == top, last = last | reported[n].view) }
     sources = met & (keeping | complete & (seen.nodes | WRONG(NEWCOMER_KEEPS) * ALL));
+    running = sources;
     if
-    :: sources != 0 -> enough = true
+    :: sources != 0 -> enough = true; best = NODES
     :: else ->
         take_newest_of(met);
         if
@@ -95,9 +139,13 @@ inline read() {
     fi;
     WHEN(top == table.era, table.view = table.view | last);
     table.view = table.view | met | seen.nodes;
-    WHEN(table.era < seen.era && !WRONG(FORMER_RELEASE), table.era = seen.era; table.writes = 0);
+    compare();
+    enough = enough && !rivals;
+    WHEN(table.era < seen.era && enough && !WRONG(FORMER_RELEASE), table.era = seen.era; table.writes = 0);
     WHEN(table.era > top, top = table.era);
-    WHEN(seen.era > top, top = seen.era)
+    WHEN(seen.era > top, top = seen.era);
+    EACH(n) { WHEN(n < 2 && IN(table.forces, n) && forcedEra[n] > top, top = forcedEra[n] - 1) }
+    skip
 }
 
 /* Succession.keepersAmong, the record, and the epoch that has it. That epoch may not come. */
@@ -118,7 +166,9 @@ inline succeed() {
     fi;
     skip;
     if
-    :: enough -> writable = true; keeping = seen.nodes; table.era = seen.era; table.writes = 0; table.view = seen.nodes
+    :: enough ->
+        WHEN(!keeping, table.resumed = (1 << forced) - 1);
+        writable = true; keeping = seen.nodes; table.era = seen.era; table.writes = 0; table.view = seen.nodes
     :: skip
     fi
 }
@@ -141,8 +191,18 @@ inline epoch() {
     d_step { read() }
     printf("managers %d meet; they are a read quorum: %d\n", met, enough);
     if
+    :: !enough && !rivals && forced < FORCES -> d_step { force() }
+    :: skip
+    fi;
+    if
     :: enough ->
-        assert(table.value >= confirmed);
+        WHEN(!forced, assert(table.value >= confirmed));
+        d_step {
+            missing = 0;
+            EACH(n) { WHEN(IN(met, n), missing = missing | disk[n].branch & wanted & ~table.branch) }
+            EACH(n) { WHEN(n < 2 && IN(table.forces, n), missing = missing & ~abandoned_by[n]) }
+            assert(missing == 0)
+        }
         complete = met;
         store();
         succeed()
@@ -154,8 +214,10 @@ inline epoch() {
 inline write() {
     met = complete;
     written++; table.value = written; table.writes++;
+    WHEN(FORCES, table.branch = table.branch | 1 << (written - 1));
+    WHEN(IN(table.forces, 0), following = following | 1 << (written - 1));
     store();
-    WHEN(COUNT(stored & keeping) > COUNT(keeping) - seen.needed, confirmed = written);
+    WHEN(COUNT(stored & keeping) > COUNT(keeping) - seen.needed, confirmed = written; wanted = wanted | table.branch);
     printf("value %d is stored by %d; %d is confirmed\n", written, stored, confirmed)
 }
 
@@ -167,9 +229,10 @@ init {
         :: epoch()
         :: writable -> write()
         fi;
-        met = 0; sources = 0; stored = 0; top = 0; last = 0; enough = 0; takeover = 0;
+        met = 0; sources = 0; stored = 0; top = 0; last = 0; enough = 0; takeover = 0; rivals = 0;
         WHEN(!writable, seen.era = 0; seen.nodes = 0; seen.needed = 0);
-        WHEN(!complete, table.era = 0; table.writes = 0; table.view = 0; table.value = 0)
+        WHEN(!complete, table.era = 0; table.writes = 0; table.view = 0; table.value = 0;
+            table.forces = 0; table.resumed = 0; table.branch = 0)
     }
     :: else -> break
     od

@@ -134,6 +134,11 @@ final class ScenarioOptions {
         select(given, StoredValuesScenario::of);
     }
 
+    @Option(names = "--forced", description = "Forced starts of a database, and nodes that return in any order.")
+    void forced(boolean given) {
+        select(given, ForcedStartsScenario::of);
+    }
+
     @Option(names = "--wrong-records", description = "Service records are written at random.")
     void wrongRecords(boolean given) {
         select(given, WrongRecordsScenario::of);

@@ -34,6 +34,7 @@ class SeedsTest {
             new Seeds("arbiter and two links", 20, RedundancyScenario::amongOthers),
             new Seeds("replicated services", 60, ReplicatedScenario::of),
             new Seeds("stored values", 60, StoredValuesScenario::of),
+            new Seeds("forced starts", 60, ForcedStartsScenario::of),
             new Seeds("wrong records", 60, WrongRecordsScenario::of),
             new Seeds("rules and orders", 100, RulesScenario::of),
             new Seeds("hands off", 60, HandsOffScenario::of),

@@ -26,4 +26,18 @@ class StoredValuesModelTest {
             assertThat(output).contains("assertion violated (table.value>=confirmed)");
         }
     }
+
+    @ParameterizedTest(name = "{0} nodes, {1} steps, short cut {2}")
+    @CsvSource({"2, 7, 0", "3, 4, 0", "2, 7, NO_RIVALS", "2, 7, FORCE_ALWAYS_WINS"})
+    void forcedStartsLoseOnlyWhatTheyGiveUp(int nodes, int steps, String shortCut, @TempDir Path folder)
+            throws Exception {
+        var output = SpinSearch.run("stored", folder, "-DNODES=" + nodes, "-DSTEPS=" + steps, "-DFORCES=2",
+                "-DSHORT_CUT=" + shortCut);
+
+        if (shortCut.equals("0")) {
+            assertThat(output).contains("errors: 0").doesNotContain("not completed", "too small");
+        } else {
+            assertThat(output).contains("assertion violated (missing==0)");
+        }
+    }
 }

@@ -404,12 +404,7 @@ public final class Services {
                 }
             }
             case GroupMessage.AttributesStored(var stamp) -> replication.attributes().storage().stored(from, stamp);
-            case GroupMessage.ForceAttributes() -> {
-                context.say(Weight.WARNING, "no longer waiting for nodes that may have newer stored values, because"
-                        + " of an administrator's order");
-                context.attributes().force();
-                context.nodesChanged();
-            }
+            case GroupMessage.ForceAttributes order -> replication.forced(order);
             case GroupMessage.Exiting() -> {
                 context.say(Weight.EVENT, "Member " + from + " shutting down");
                 context.members().exits(from);

@@ -199,6 +199,17 @@ final class Rehearsal {
         }
     }
 
+    /** A table that was incomplete has been forced, and nothing is promoted until its keepers have stored that. */
+    private void askedFor(Keepers wanted) {
+        wantedKeepers = wanted;
+        if (!start.state().complete()) {
+            time.after(Duration.ZERO, () -> {
+                keepers = wanted;
+                installEpoch();
+            });
+        }
+    }
+
     boolean isHandsOff(int node) {
         return handsOff.contains(node);
     }
@@ -437,7 +448,7 @@ final class Rehearsal {
             // A disk ends its writes in their order.
             case ServicesEffect.StoreAttributes(var copy) ->
                 time.after(MESSAGE, () -> tell(node, new ServicesEvent.AttributesWritten(copy)));
-            case ServicesEffect.RecordKeepers(_, var wanted) -> wantedKeepers = wanted;
+            case ServicesEffect.RecordKeepers(_, var wanted) -> askedFor(wanted);
             case ServicesEffect.WakeAt(_, ServicesEvent.CheckDue _),
                     ServicesEffect.WakeAt(_, ServicesEvent.WatchDue _) -> { /* routine checks would all pass */ }
             case ServicesEffect.WakeAt(var when, var event) -> time.at(when, () -> tell(node, event));

@@ -190,4 +190,18 @@ class InstanceCountTest {
         cluster.pass(10);
         assertRunsOn(1, 2);
     }
+
+    @Test
+    void formerDataNodeIsNoCandidateAfterASpareWasForced() {
+        start(false, db("2", "<primary/>"));
+        cluster.act(ServiceRequest.DISABLE, "db", 0);
+        cluster.update(db("2", "<primary/>"), 2, 3, 4);
+        cluster.pass(5);
+        assertThat(cluster.act(ServiceRequest.FORCE, "db", 1).owner()).isEqualTo(1);
+        cluster.act(ServiceRequest.DISABLE, "db", 0);
+        cluster.update(db("2", "<primary/>"));
+        cluster.pass(5);
+
+        assertThat(cluster.act(ServiceRequest.ENABLE, "db", 0).owner()).isEqualTo(1);
+    }
 }

@@ -1,5 +1,6 @@
 package org.quorate.simulation.daemon;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -84,9 +85,7 @@ public final class Databases {
         var node = manager.process().machine().id();
         if (call.operation().equals("promote")) {
             manager.read(attributes -> {
-                long count = attributes.stream().filter(one -> one.name().equals(COMMITS))
-                        .mapToLong(one -> Long.parseLong(one.value())).findFirst().orElse(0);
-                world.happened(new WorldEvent.CountRead(node, count));
+                world.happened(new WorldEvent.CountRead(node, countIn(attributes)));
                 commit(manager, then);
             });
             return;
@@ -97,8 +96,14 @@ public final class Databases {
         score(manager, call, then);
     }
 
+    static long countIn(List<NodeAttribute> attributes) {
+        return attributes.stream().filter(one -> one.name().equals(COMMITS))
+                .mapToLong(one -> Long.parseLong(one.value())).findFirst().orElse(0);
+    }
+
     private void commit(Rgmanager manager, Runnable then) {
         long count = ++commits;
+        world.happened(new WorldEvent.CountBegun(manager.process().machine().id(), count));
         manager.write(NodeAttribute.of(0, COMMITS, true, Optional.of(Long.toString(count))), written -> {
             if (written) {
                 world.happened(new WorldEvent.CountConfirmed(manager.process().machine().id(), count));

@@ -361,6 +361,8 @@ public final class Rgmanager {
         stored = (stored.isBefore(node.now()) ? node.now() : stored).plus(node.attributeDelay());
         process.at(stored, () -> {
             node.machine().disk().put(ATTRIBUTES, copy);
+            node.site().world().happened(
+                    new WorldEvent.CountStored(node.machine().id(), Databases.countIn(copy.values())));
             on(new ServicesEvent.AttributesWritten(copy));
         });
     }

@@ -87,6 +87,7 @@ final class ServiceHistory {
                     WorldEvent.SaidGoodbye _, WorldEvent.Resumed _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
+                    WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
                     WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
         });
     }
@@ -115,6 +116,7 @@ final class ServiceHistory {
                     WorldEvent.PowerCut _, WorldEvent.WaitedOut _,
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
+                    WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
                     WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
         };
     }

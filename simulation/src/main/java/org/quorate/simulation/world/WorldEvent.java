@@ -68,6 +68,15 @@ public sealed interface WorldEvent {
     /** These records give services to a node now, as its own rgmanager sees them. */
     record OwnRecordsChanged(NodeId node, List<ServiceRecord> records) implements Explaining {}
 
+    /** A primary's agent asks the cluster to store its next count of commits. */
+    record CountBegun(NodeId node, long count) implements Explaining {}
+
+    /** A node's disk has this count now. */
+    record CountStored(NodeId node, long count) implements Explaining {}
+
+    /** An administrator accepts the data of a node, while these nodes' rgmanagers take part. */
+    record Forced(NodeId node, List<NodeId> present) implements Explaining {}
+
     /** The cluster has confirmed to a primary's agent that its count of commits is stored. */
     record CountConfirmed(NodeId node, long count) implements Explaining {}
 

@@ -182,8 +182,18 @@ public sealed interface GroupMessage {
     /** The sender has the stored attributes of this age on its disk. */
     record AttributesStored(Stamp stamp) implements GroupMessage {}
 
-    /** An administrator ends the wait for nodes that may have newer stored attributes. */
-    record ForceAttributes() implements GroupMessage {}
+    /**
+     * An administrator ends the wait for nodes that may have newer stored attributes. Release 0.6.0 sends no component.
+     *
+     * @param node     the node id whose data is accepted; 0 for any
+     * @param services by the name of each service with data, the node ids that may have some
+     */
+    record ForceAttributes(int node, long wallSeconds, SortedMap<String, List<Integer>> services)
+            implements GroupMessage {
+        public ForceAttributes {
+            services = Collections.unmodifiableSortedMap(services == null ? new TreeMap<>() : new TreeMap<>(services));
+        }
+    }
 
     /**
      * All managers are to probe some services.

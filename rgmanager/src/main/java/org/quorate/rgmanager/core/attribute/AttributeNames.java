@@ -8,6 +8,8 @@ import org.quorate.api.rgmanager.ServiceName;
 public final class AttributeNames {
     /** Among the findings of an agent, it says that a switchover would break something. */
     public static final String SWITCHOVER = "switchover";
+    /** A stored value of the whole cluster: the wall-clock second at which it last went on after a cold start. */
+    public static final String RESUMED = "#resumed";
 
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";
@@ -75,6 +77,11 @@ public final class AttributeNames {
     /** A stored value of the whole cluster: the node ids that had the instances beside the last primary. */
     public static String dataNodes(ServiceName service) {
         return OWN + "data-" + service;
+    }
+
+    /** Stored for a node whose data a {@link ForcedStart} has given up, until its instance has followed a primary. */
+    public static String overruled(ServiceName service) {
+        return OWN + "overruled-" + service;
     }
 
     /** A value of the whole cluster: the identity of a VM on its last owner, or one of the {@link StoredDisks}. */

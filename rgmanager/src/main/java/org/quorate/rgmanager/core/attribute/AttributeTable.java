@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.wire.internal.Keepers;
 
 /**
@@ -17,7 +18,7 @@ import org.quorate.wire.internal.Keepers;
  * <p>Stored values guard data: agents mark stale replicas with them. Members that have all just started may lack the
  * newest, so their table is <i>incomplete</i> until they are a {@link ReadQuorum}. A complete table takes stored values
  * once a voting record names its keepers ({@link Succession}). Until then it keeps its stamp, or a stale node would
- * come to look newer than the others.
+ * come to look newer than the others. The table is also incomplete while the managers' copies are {@link Rivals}.
  */
 public final class AttributeTable {
     private final int self;
@@ -33,10 +34,16 @@ public final class AttributeTable {
     private Stamp passing = Stamp.NONE;
     /** Whether no absent node can have newer stored values; false after a start or a loss of quorum. */
     private boolean complete;
-    /** See {@link AttributeReport#keeps}; implies {@link #complete}. */
+    /** See {@link AttributeReport#keeps}; implies {@link #complete}, unless there are {@link #rivals}. */
     private boolean keeps;
     /** The nodes that may have newer stored values; empty while {@link #complete}. */
     private List<Integer> missed = List.of();
+    /** The copies between which an administrator has to choose; none while {@link #complete}. */
+    private Rivals rivals = Rivals.NONE;
+    /** The managers whose copies are rivals of the one that the table shows; changes with {@link #rivals}. */
+    private List<Integer> opposed = List.of();
+    /** The forced starts among the values, the oldest first. */
+    private List<ForcedStart> forcedStarts = List.of();
     /** The era that the managers of the last agreement have or seek. */
     private Succession succession = Succession.NONE;
     /** The nodes that confirm writes now; empty until {@link #succession} has ended, and while incomplete. */
@@ -64,6 +71,7 @@ public final class AttributeTable {
         reservations.replace(copy.values());
         sightings.reread();
         disks.reread();
+        forcedStarts = ForcedStart.allIn(copy.values());
         stored = copy.stamp();
         view = copy.view();
     }
@@ -74,7 +82,7 @@ public final class AttributeTable {
      * @param recorded the keepers in its voting record
      */
     public AttributeReport report(Keepers recorded) {
-        return new AttributeReport(true, complete, complete ? toStore() : own, passing,
+        return new AttributeReport(true, complete, complete || keeps ? toStore() : own, passing,
                 values.values().stream().filter(value -> !value.forever()).toList(), List.of(recorded), keeps,
                 succession.era(), succession.managers());
     }
@@ -82,13 +90,15 @@ public final class AttributeTable {
     /**
      * Begins an epoch with the newest of what its managers report.
      *
-     * @param configured the node ids of cluster.conf
-     * @param startOf    which start of a node is a member, 0 for none
+     * @param configured  the node ids of cluster.conf
+     * @param startOf     which start of a node is a member, 0 for none
+     * @param wallSeconds the time on which the managers agree
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
-            IntToLongFunction startOf) {
+            IntToLongFunction startOf, long wallSeconds) {
         var recorded = reports.firstEntry().getValue().keepers().stream().findFirst().orElse(Keepers.NONE);
-        var read = ReadQuorum.of(recorded, reports, configured);
+        var read = ReadQuorum.of(recorded, reports, configured,
+                configured.stream().filter(node -> startOf.applyAsLong(node) != 0).toList());
         values.clear();
         show(read.newest());
         Collections.max(reports.values(), Comparator.comparing(AttributeReport::stamp)).passing().stream()
@@ -101,18 +111,24 @@ public final class AttributeTable {
         orders.judge(startOf);
         hadKeepers = recorded.era() > 0 || stored.era() > 0;
         missed = read.missed();
-        complete = missed.isEmpty();
-        keeps = reports.getOrDefault(self, AttributeReport.NONE).keeps();
+        rivals = Rivals.among(reports, ReadQuorum.running(recorded, reports), read.newest());
+        opposed = rivals.against(read.newest());
+        complete = missed.isEmpty() && !rivals.exist();
+        keeps = reports.getOrDefault(self, AttributeReport.NONE).keeps() && !opposed.contains(self);
         keepers = Optional.empty();
         var managers = List.copyOf(reports.keySet());
         if (complete && isClaimedByAll(recorded, reports)) {
             succession = new Succession(recorded.era(), managers, read.sources(), configured.size());
             begin(recorded, Collections.max(List.of(stored, new Stamp(recorded.era(), 0))).next());
+            if (reports.values().stream().noneMatch(AttributeReport::keeps)) {
+                put(NodeAttribute.of(0, AttributeNames.RESUMED, true, Optional.of(Long.toString(wallSeconds))));
+            }
             return;
         }
         long newest = reports.values().stream().mapToLong(report -> Math.max(report.stored().stamp().era(),
                 Math.max(report.claim(), recorded.era()))).max().orElseThrow();
-        succession = new Succession(newest + 1, managers, read.sources(), configured.size());
+        long era = Math.max(newest + 1, lastForcedStart().map(ForcedStart::era).orElse(0L));
+        succession = new Succession(era, managers, read.sources(), configured.size());
         view = Stream.of(managers.stream(), recorded.nodes().stream(), reports.values().stream()
                         .map(AttributeReport::stored).filter(copy -> copy.stamp().era() == stored.era())
                         .flatMap(copy -> copy.view().stream())).flatMap(nodes -> nodes).distinct().sorted().toList();
@@ -139,15 +155,60 @@ public final class AttributeTable {
         view = named.nodes();
     }
 
-    /** An administrator says that these managers know enough. */
-    public void force() {
+    /**
+     * An administrator says that these managers know enough. The decision enters the table at once, so that no copy is
+     * stored without it.
+     *
+     * @param node     the manager whose data is accepted; 0 for any. Among rivals, it chooses the side
+     * @param services the services with data, each with the nodes that may have some
+     * @param members  the node ids of the members, with or without a manager
+     * @return the decision; empty if there was nothing to decide, or no data is at stake
+     */
+    public Optional<ForcedStart> force(int node, long wallSeconds, SortedMap<ServiceName, List<Integer>> services,
+            List<Integer> members) {
         if (complete) {
-            return;
+            return Optional.empty();
         }
+        var decision = services.isEmpty() && !rivals.exist() ? Optional.<ForcedStart>empty()
+                : Optional.of(decide(node, wallSeconds, services, members));
         complete = true;
         keeps = true;
         missed = List.of();
+        rivals = Rivals.NONE;
+        opposed = List.of();
         sightings.reread();
+        return decision;
+    }
+
+    private ForcedStart decide(int node, long wallSeconds, SortedMap<ServiceName, List<Integer>> services,
+            List<Integer> members) {
+        var managers = succession.managers();
+        if (opposed.contains(node)) {
+            var side = rivals.newestOfSide(node).orElseThrow();
+            show(new StoredAttributes(side.stamp(), Stream.concat(view.stream(), side.view().stream()).distinct()
+                    .sorted().toList(), side.values()));
+        }
+        var chosen = toStore();
+        var losers = rivals.against(chosen);
+        var overruled = Stream.concat(services.values().stream().flatMap(List::stream), missed.stream())
+                .filter(other -> other != node && (!managers.contains(other) || losers.contains(other))).distinct()
+                .sorted().toList();
+        var decision = new ForcedStart(ForcedStart.eraAfter(succession.era()),
+                Math.max(wallSeconds, rivals.latestTime(chosen)), node == 0 ? managers.getFirst() : node, false,
+                overruled, overruled.stream().filter(other -> !members.contains(other)).toList(),
+                rivals.unknownTo(chosen));
+        put(decision.attribute());
+        services.forEach((service, nodes) -> nodes.stream().filter(overruled::contains).forEach(other ->
+                put(NodeAttribute.of(other, AttributeNames.overruled(service), true, Optional.of(decision.id())))));
+        succession = new Succession(decision.era(), managers, succession.sources(), succession.configured());
+        return decision;
+    }
+
+    private void put(NodeAttribute value) {
+        values.put(value, value);
+        if (ForcedStart.isOne(value)) {
+            forcedStarts = ForcedStart.allIn(values.values());
+        }
     }
 
     /** Applies a write, unless it is one of a stored value and there are no keepers. */
@@ -158,7 +219,7 @@ public final class AttributeTable {
         if (write.deleted()) {
             values.remove(write);
         } else {
-            values.put(write, write.ofStart(nodeStart));
+            put(write.ofStart(nodeStart));
         }
         sightings.written(write);
         disks.written(write);
@@ -187,6 +248,8 @@ public final class AttributeTable {
         complete = false;
         keeps = false;
         missed = List.of();
+        rivals = Rivals.NONE;
+        opposed = List.of();
         succession = Succession.NONE;
         keepers = Optional.empty();
     }
@@ -233,6 +296,14 @@ public final class AttributeTable {
         return Collections.unmodifiableCollection(values.values());
     }
 
+    /** The values that this node's agents see. Stored values of a rival would make them misjudge their own data. */
+    public List<NodeAttribute> forAgents() {
+        var shown = !opposed.contains(self) ? values.values().stream()
+                : Stream.concat(values.values().stream().filter(value -> !value.forever()),
+                        rivals.newestOfSide(self).orElseThrow().values().stream());
+        return shown.filter(value -> !AttributeNames.isOwn(value.name())).toList();
+    }
+
     public StoredAttributes toStore() {
         return new StoredAttributes(stored, view, values.values().stream().filter(NodeAttribute::forever).toList());
     }
@@ -263,7 +334,15 @@ public final class AttributeTable {
         return Optional.of(succession).filter(_ -> complete && keepers.isEmpty());
     }
 
-    /** The nodes that keep the table incomplete. */
+    public Rivals rivals() {
+        return rivals;
+    }
+
+    public Optional<ForcedStart> lastForcedStart() {
+        return forcedStarts.isEmpty() ? Optional.empty() : Optional.of(forcedStarts.getLast());
+    }
+
+    /** The nodes that may have newer stored values. */
     public List<Integer> missed() {
         return missed;
     }

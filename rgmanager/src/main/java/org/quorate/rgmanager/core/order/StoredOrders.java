@@ -260,7 +260,7 @@ public final class StoredOrders {
     private void goOnUnlessDataIsAtStake() {
         if (!forced && !unstored.isEmpty() && !guardsData()) {
             forced = true;
-            context.tell(new GroupMessage.ForceAttributes());
+            writes.force(0);
         }
     }
 
@@ -277,7 +277,11 @@ public final class StoredOrders {
 
     /** Why no order can be stored until something changes, if so. */
     Optional<String> obstacle() {
-        return table.isComplete() || !guardsData() ? Optional.empty() : Optional.of(table.missed().stream()
-                .map(context::nameOf).collect(Collectors.joining(" or ")) + " may have newer stored values");
+        if (table.isComplete() || !guardsData()) {
+            return Optional.empty();
+        }
+        return Optional.of(table.rivals().exist() ? "the nodes have gone on separately, and no side is chosen yet"
+                : table.missed().stream().map(context::nameOf).collect(Collectors.joining(" or "))
+                        + " may have newer stored values");
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.Rivals;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
@@ -234,6 +235,16 @@ public interface ClusterState {
     /** The nodes that may have newer stored attributes than all managers; usually none. */
     default List<Integer> missedAtColdStart() {
         return List.of();
+    }
+
+    /** The sides between whose stored attributes an administrator has to choose; usually none. */
+    default List<Rivals.Side> rivalSides() {
+        return List.of();
+    }
+
+    /** Whether a power cut could still undo the last forced start. */
+    default boolean isStoringForcedStart() {
+        return false;
     }
 
     /** What the services that may run on a member need together, by their records. */

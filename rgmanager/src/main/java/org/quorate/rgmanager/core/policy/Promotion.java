@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.policy;
 
 import static org.quorate.api.rgmanager.ServiceState.STARTED;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.Rivals;
 import org.quorate.wording.Phrase;
 
 /** Whether a node may become the primary of a service, by its instance and by what the agents say of it. */
@@ -29,7 +31,7 @@ public record Promotion(ClusterState cluster, ServiceName service) {
         }
         return fault(instance.name(), node).map(why -> "its instance has failed: " + why)
                 .or(() -> cluster.attribute(node, AttributeNames.ban(service)).map(_ -> "its instance is banned"))
-                .or(() -> againstByScore(node)).or(this::againstAll);
+                .or(() -> againstByScore(node)).or(this::againstAll).or(() -> overruled(node));
     }
 
     /** Why no node at all is a candidate. */
@@ -37,7 +39,40 @@ public record Promotion(ClusterState cluster, ServiceName service) {
         return cluster.configuration().nodes().keySet().stream()
                 .filter(node -> cluster.attribute(node, AttributeNames.usurper(service)).isPresent()).findFirst()
                 .map(node -> "the instance on " + cluster.nameOf(node) + " is promoted, and not stopped yet")
-                .or(() -> resources().isEmpty() ? Optional.empty() : missingData());
+                .or(() -> resources().isEmpty() ? Optional.empty() : rivalry().or(this::missingData)
+                        .or(() -> Optional.of("the forced start is not on the nodes' disks yet")
+                                .filter(_ -> cluster.isStoringForcedStart())));
+    }
+
+    /** The choice that an administrator has to make, if nodes have gone on with the service's data separately. */
+    public Optional<String> rivalry() {
+        var sides = cluster.rivalSides();
+        return sides.isEmpty() || resources().isEmpty() ? Optional.empty() : Optional.of(
+                "the nodes have gone on separately, " + sides.stream().map(this::describe)
+                        .collect(Collectors.joining(" and ")) + "; choose the node whose data is to stay, and run "
+                        + Phrase.START_WITH_OLD_DATA.mark(service, "NODE"));
+    }
+
+    private String describe(Rivals.Side side) {
+        return side.nodes().stream().map(cluster::nameOf).collect(Collectors.joining(" with "))
+                + (side.since() == 0 ? "" : " since a " + (side.forced() ? "forced " : "") + "start at "
+                        + Instant.ofEpochSecond(side.since()));
+    }
+
+    /** Whether a forced start has given up a node's data, and its instance has not followed a primary since. */
+    public boolean isOverruled(int node) {
+        return cluster.attribute(node, AttributeNames.overruled(service)).isPresent() && !resources().isEmpty();
+    }
+
+    private Optional<String> overruled(int node) {
+        return !isOverruled(node) ? Optional.empty() : Optional.of("a forced start has given up its data, and it has"
+                + " not followed a primary since; to accept that data, run "
+                + Phrase.START_WITH_OLD_DATA.mark(service, cluster.nameOf(node)));
+    }
+
+    /** Whether each agent has given a node a score of 0 or more. */
+    public boolean isFitByScore(int node) {
+        return againstByScore(node).isEmpty();
     }
 
     private Optional<String> missingData() {

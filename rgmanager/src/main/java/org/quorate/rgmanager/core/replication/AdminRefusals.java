@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.replication;
 import static org.quorate.api.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.api.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -75,8 +76,28 @@ record AdminRefusals(Instances instances) {
             return because(ServiceResult.INVALID, instances.service() + " has no primary; leave out --force");
         }
         int primary = instances.primary();
+        if (ask.request() == ServiceRequest.FORCE && !context().attributes().isComplete()) {
+            return absent(ask.target()).or(() -> force(ask.target()));
+        }
         return primary == 0 ? absent(ask.target()) : Optional.of(new Answer(ServiceResult.RUNNING, primary,
                 instances.service() + " is started on " + context().nameOf(primary)));
+    }
+
+    /** The choice of a side holds for all services, and must take no stored values from under a primary. */
+    private Optional<Answer> force(int target) {
+        var rivals = context().attributes().rivals();
+        if (!rivals.exist()) {
+            return Optional.empty();
+        }
+        if (!rivals.copies().containsKey(target)) {
+            return because(ServiceResult.INVALID, "the nodes have gone on separately; name the one whose data is to"
+                    + " stay: " + rivals.copies().keySet().stream().map(context()::nameOf)
+                            .collect(Collectors.joining(" or ")));
+        }
+        return context().configuration().replicated().all().stream().sorted()
+                .filter(service -> new Instances(context(), service).isRivalOfPrimary(target)).map(context()::record)
+                .findFirst().flatMap(head -> because(ServiceResult.FAILURE, head.name() + " has a primary on "
+                        + context().nameOf(head.holder()) + ", whose data would be given up; stop that service first"));
     }
 
     private Optional<Answer> relocate(int target) {

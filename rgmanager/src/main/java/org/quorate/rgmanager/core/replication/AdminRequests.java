@@ -123,14 +123,20 @@ final class AdminRequests {
         planner.starts().clear();
         planner.promotions().clear();
         if (request.ask().request() == ServiceRequest.FORCE) {
-            context.tell(new GroupMessage.ForceAttributes());
-            Optional.of(request.ask().target()).filter(node -> node != 0).flatMap(new DataNodes(instances)::including)
-                    .ifPresent(write -> attributes.write(write, _ -> { }));
+            force(request.ask().target());
         }
         if (instances.isWanted()) {
             await(request, 0);
         } else {
             askThen(request, context.self(), ServiceRequest.ENABLE, service, () -> await(request, 0));
+        }
+    }
+
+    private void force(int node) {
+        attributes.force(node);
+        if (node != 0) {
+            new DataNodes(instances).including(node).ifPresent(attributes::send);
+            new OverruledNodes(instances).accepting(node).ifPresent(attributes::send);
         }
     }
 

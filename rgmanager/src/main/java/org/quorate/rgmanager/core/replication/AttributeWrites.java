@@ -7,17 +7,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
+import org.quorate.rgmanager.core.attribute.ForcedStart;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
 import org.quorate.rgmanager.core.attribute.Reservations;
 import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.attribute.Stamp;
-import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.wording.Wording;
@@ -132,9 +134,10 @@ public final class AttributeWrites {
      * @return whether they bring other stored values than the agents were shown during a wait for nodes
      */
     boolean agreed(ReportExchange exchange) {
-        var shown = table.missed().isEmpty() ? Optional.<StoredAttributes>empty() : Optional.of(table.toStore());
+        var shown = Optional.of(table).filter(_ -> !table.missed().isEmpty() || table.rivals().exist())
+                .map(_ -> storedForAgents());
         table.agree(context.members().epoch(), exchange.attributes(), context.configuration().nodes().keySet(),
-                context.members()::startOf);
+                context.members()::startOf, exchange.wallSeconds());
         storage.agreed();
         if (!table.isComplete()) {
             failUnstored();
@@ -147,7 +150,47 @@ public final class AttributeWrites {
         table.all().stream().filter(value -> value.node() == context.self()).map(NodeAttribute::name)
                 .filter(AttributeNames::isOwn).forEach(names::add);
         names.forEach(this::publish);
-        return shown.filter(old -> !old.values().equals(table.toStore().values())).isPresent();
+        return shown.filter(old -> !old.equals(storedForAgents())).isPresent();
+    }
+
+    private List<NodeAttribute> storedForAgents() {
+        return table.forAgents().stream().filter(NodeAttribute::forever).toList();
+    }
+
+    /** Asks all managers to go on with the data of a node, or with node 0 of any of them. */
+    public void force(int node) {
+        var configuration = context.configuration();
+        var services = new TreeMap<String, List<Integer>>();
+        configuration.replicated().all().stream().filter(one -> !configuration.replicated().promoted(one).isEmpty())
+                .forEach(service -> services.put(service.text(), configuration.nodes().keySet().stream()
+                        .filter(other -> configuration.allows(service, other)).toList()));
+        context.tell(new GroupMessage.ForceAttributes(node, context.wallSeconds(), services));
+    }
+
+    /**
+     * The group delivers such an order.
+     *
+     * @return whether this node's agents were shown other stored values before
+     */
+    boolean forced(GroupMessage.ForceAttributes order) {
+        var shown = storedForAgents();
+        var services = new TreeMap<ServiceName, List<Integer>>();
+        order.services().forEach((name, nodes) -> services.put(new ServiceName(name), nodes));
+        var decision = table.force(order.node(), order.wallSeconds(), services,
+                context.configuration().nodes().keySet().stream().filter(context.members()::isMember).toList());
+        context.say(Weight.WARNING, "no longer waiting for nodes that may have newer stored values, because of an"
+                + " administrator's order" + decision.map(ForcedStart::overruled).filter(nodes -> !nodes.isEmpty())
+                        .map(nodes -> "; it overrules " + nodes.stream().map(context::nameOf)
+                                .collect(Collectors.joining(" and "))).orElse(""));
+        context.nodesChanged();
+        return !shown.equals(storedForAgents());
+    }
+
+    /** Every manager does this, so that it happens whichever of them is left. */
+    private void confirmForcedStart() {
+        table.lastForcedStart().ifPresent(start -> table.keepers().map(keepers -> start.confirmedBy(keepers.nodes()))
+                .filter(next -> !next.equals(start) && !isUnderWay(next.attribute())
+                        && storage.isConfirmed(table.stamp())).ifPresent(next -> send(next.attribute())));
     }
 
     private void writeAgain() {
@@ -206,6 +249,7 @@ public final class AttributeWrites {
             writeAgain();
         }
         storage.look();
+        confirmForcedStart();
         while (!unstored.isEmpty() && storage.isConfirmed(unstored.getFirst().stamp())) {
             unstored.removeFirst().then().accept(true);
         }

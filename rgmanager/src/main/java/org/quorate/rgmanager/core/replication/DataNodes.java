@@ -44,9 +44,9 @@ record DataNodes(Instances instances) {
                 : ledBy(Stream.concat(Stream.of(instances.primary()), instances.nodes(instances::runs).stream()));
     }
 
-    /** The write by which an administrator says that a node's data is good enough; empty if none is needed. */
+    /** The write by which an administrator puts a node's data in the place of theirs; empty if none is needed. */
     Optional<NodeAttribute> including(int node) {
-        return excludes(node) ? ledBy(Stream.of(node)) : Optional.empty();
+        return Optional.of(write(Optional.of(Integer.toString(node)))).filter(_ -> excludes(node));
     }
 
     /** A node whose instance has stopped stays until another takes its place. */

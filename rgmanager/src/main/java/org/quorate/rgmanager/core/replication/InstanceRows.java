@@ -5,6 +5,7 @@ import static org.quorate.api.rgmanager.ServiceState.STARTED;
 import static org.quorate.api.rgmanager.ServiceState.STARTING;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
@@ -38,9 +39,18 @@ record InstanceRows(Instances instances) {
     }
 
     Stream<ServiceFacts.Finding> findings() {
-        return Stream.concat(instances.nodes(instances::runs).stream().flatMap(node -> resources(node)
+        var ofAgents = instances.nodes(instances::runs).stream().flatMap(node -> resources(node)
                 .flatMap(use -> context().attribute(node, AttributeNames.findings(use.resource().name())).stream())
-                .flatMap(text -> ServiceFacts.Finding.allOf(instances.service(), node, text))), holdings());
+                .flatMap(text -> ServiceFacts.Finding.allOf(instances.service(), node, text)));
+        return Stream.of(ofAgents, holdings(), heldRivals()).flatMap(some -> some);
+    }
+
+    /** Without a primary, the service is down and says why. */
+    private Stream<ServiceFacts.Finding> heldRivals() {
+        return instances.nodes(node -> instances.isRivalOfPrimary(node)
+                        && context().configuration().allows(instances.service(), node)).stream()
+                .map(node -> new ServiceFacts.Finding(instances.service(), node, ServiceFacts.Subject.ATTENTION,
+                        List.of(ServiceFacts.Finding.IMPOSSIBLE)));
     }
 
     private Stream<ServiceFacts.Finding> holdings() {
@@ -100,10 +110,26 @@ record InstanceRows(Instances instances) {
                     + instances.fault(node).map(why -> "; its last instance failed: " + why).orElse(""));
         }
         var outdated = Stream.of("runs by an older definition").filter(_ -> instances.isOutdated(node));
-        return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> Stream.concat(outdated,
-                resources(node).filter(_ -> instances.mayRun(node))
-                        .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream()))
-                .collect(Collectors.joining("; ")));
+        var ofAgents = resources(node).filter(_ -> instances.mayRun(node))
+                .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream());
+        return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> Stream.of(outdated, ofAgents,
+                doubt(node).stream()).flatMap(some -> some).collect(Collectors.joining("; ")));
+    }
+
+    /** What an agent cannot know when it calls its copy fit. */
+    private Optional<String> doubt(int node) {
+        if (!instances.runs(node) || instances.primary() != 0
+                || context().configuration().replicated().promoted(instances.service()).isEmpty()) {
+            return Optional.empty();
+        }
+        if (context().attributes().rivals().exist()) {
+            return Optional.of("another node has gone on separately");
+        }
+        if (!context().missedAtColdStart().isEmpty()) {
+            return Optional.of("this data and its record may be outdated");
+        }
+        return instances.promotion().isOverruled(node) ? Optional.of("a forced start has given up this data")
+                : Optional.empty();
     }
 
     /** Why the instance on a node does not run; with node 0, why none does. */

@@ -105,11 +105,20 @@ record Instances(CoreContext context, ServiceName service) {
             return Optional.of("its agent has banned it; " + Phrase.REPAIR_INSTANCE.mark(service, context.nameOf(node))
                     + " lifts that");
         }
-        if (primary() == 0 && new DataNodes(this).excludes(node)) {
+        if (isRivalOfPrimary(node)) {
+            return promotion().rivalry();
+        }
+        if (primary() == 0 && new DataNodes(this).excludes(node) && !context.attributes().rivals().exist()) {
             return Optional.of(new DataNodes(this).whyExcluded(node));
         }
         return rule.dependency().filter(_ -> !(context.policy(service).dependsSoftly() && mayRun(node)))
                 .map(StartRule.Obstacle::why);
+    }
+
+    /** Whether the primary would overwrite data that a node has taken separately, if it had an instance. */
+    boolean isRivalOfPrimary(int node) {
+        return head().holder() != 0 && context.attributes().rivals().isApart(node, head().holder())
+                && promotion().rivalry().isPresent();
     }
 
     /** What a rolling restart has yet to see of a node's instance; empty if nothing, or if nobody looks after it. */

@@ -72,6 +72,13 @@ public final class Replication {
         }
     }
 
+    /** An administrator ends the wait for nodes that may have newer stored values. */
+    public void forced(GroupMessage.ForceAttributes order) {
+        if (attributes.forced(order)) {
+            locals.values().forEach(LocalInstance::restartAsOutdated);
+        }
+    }
+
     /** Something has changed that bears on the place of a primary. */
     public void review(ServiceName service) {
         local.add(service);
@@ -117,7 +124,11 @@ public final class Replication {
                     .ifPresent(coordinator -> coordinator.resign(service + " has no instances any more"));
         } else if (context.agreed()) {
             coordinator(service).look();
-            var rows = new InstanceRows(new Instances(context, service));
+            var instances = new Instances(context, service);
+            new OverruledNodes(instances).corrections()
+                    .filter(write -> context.attributes().isComplete() && !attributes.isUnderWay(write))
+                    .forEach(attributes::send);
+            var rows = new InstanceRows(instances);
             var now = rows.all();
             if (!now.equals(published.put(service, now))) {
                 context.put(new ServicesEffect.Publish(rows.summary()));
@@ -182,8 +193,7 @@ public final class Replication {
         var nodes = context.configuration().nodes();
         return new AgentView(context.self(), context.quorate(), nodes,
                 nodes.keySet().stream().filter(context.members()::isMember).toList(), context.members().online(),
-                context.attributes().all().stream().filter(value -> !AttributeNames.isOwn(value.name())).toList(),
-                rows().flatMap(InstanceRows::running).toList());
+                context.attributes().forAgents(), rows().flatMap(InstanceRows::running).toList());
     }
 
     /** What the plans of one of these services are doing or about to do, if this manager runs them. */

@@ -22,6 +22,7 @@ import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.agreement.ReplicatedRecords;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
+import org.quorate.rgmanager.core.attribute.Rivals;
 import org.quorate.rgmanager.core.central.MasterView;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.placement.Targets;
@@ -216,6 +217,16 @@ public final class CoreContext implements MasterView {
     @Override
     public List<Integer> missedAtColdStart() {
         return attributes.missed();
+    }
+
+    @Override
+    public List<Rivals.Side> rivalSides() {
+        return attributes.rivals().sides();
+    }
+
+    @Override
+    public boolean isStoringForcedStart() {
+        return attributes.lastForcedStart().filter(start -> !start.confirmed()).isPresent();
     }
 
     @Override

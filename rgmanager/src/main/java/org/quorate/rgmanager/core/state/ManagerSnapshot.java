@@ -13,6 +13,7 @@ import org.quorate.config.postgres.Holdings;
 import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
+import org.quorate.rgmanager.core.attribute.ForcedStart;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.attribute.OrderView;
@@ -103,7 +104,8 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                 context.order(one.name())
                         .ifPresent(value -> kept.add(NodeAttribute.of(0, one.name(), false, Optional.of(value))));
             } else if (one.name().equals(OrderView.WITNESSES) || Sightings.isOne(one)
-                    || AttributeNames.isIdentity(one.name())) {
+                    || AttributeNames.isIdentity(one.name()) || ForcedStart.isOne(one)
+                    || one.name().equals(AttributeNames.RESUMED)) {
                 // The nodes of a prediction have other starts, and only the orders and sightings in force are kept.
                 continue;
             } else if (scores.contains(one.name()) && Promotion.isScore(one.value())

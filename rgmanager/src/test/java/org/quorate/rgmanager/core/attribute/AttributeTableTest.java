@@ -26,6 +26,10 @@ class AttributeTableTest {
           3     | 8:12/1  | 2=7.1 3=7.9 |        | 2      | only the copies of keepers count
           3     | 7:12/1  | 2=- 3=6     | 12     | 3      | a keeper that has lost its file knows nothing
           3     | 7:123/2 | 2=8:12 3=7  | 1      | 2      | a copy is newer than the record
+          3     | 8:123/3 | 2=7:23 3=7:23 | 1    | 2      | a fenced node may have gone on alone
+          3     | 8:123/3 | 1=- 2=7:23 3=7:23 |  | 2      | but not one that is back without a copy
+          3     | 8:123/3 | 1=- 2=7 3=7 | 1      | 2      | unless it has had one
+          3     | 9:123/3 | 1=- 2=7:23 3=7:23 | 1 | 2     | or may have had one in an era that the others lack
           2     | 7?      | 1=7:12      | 2      | 1      | without the record, either of two may have gone on alone
           2     | 7?      | 1=7:1       |        | 1      | it went on alone
           3     | 7?      | 2=7 3=7     | 1      | 2      | and so may one of three
@@ -48,7 +52,8 @@ class AttributeTableTest {
         }
         var table = started(StoredAttributes.NONE);
 
-        table.agree(1, reports, IntStream.rangeClosed(1, nodes).boxed().toList(), _ -> 1);
+        table.agree(1, reports, IntStream.rangeClosed(1, nodes).boxed().toList(),
+                node -> reports.containsKey(node) ? 1 : 0, 0);
 
         assertThat(table.missed()).as(because).isEqualTo(ids(missed));
         assertThat(table.isComplete()).isEqualTo(missed == null);
@@ -88,12 +93,12 @@ class AttributeTableTest {
         var behind = started(copy(2, "6:12"));
         var recorded = keepers("7:12/1");
         behind.agree(1, new TreeMap<>(Map.of(2, behind.report(recorded), 3, started(copy(3, "-")).report(recorded))),
-                List.of(1, 2, 3), _ -> 1);
+                List.of(1, 2, 3), _ -> 1, 0);
         var unknown = keepers("7?");
         var table = started(copy(1, "7:12"));
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(unknown), 2, started(behind.toOwnDisk()).report(unknown))),
-                List.of(1, 2, 3), _ -> 1);
+                List.of(1, 2, 3), _ -> 1, 0);
 
         assertThat(table.missed()).containsExactly(3);
     }
@@ -115,7 +120,7 @@ class AttributeTableTest {
         var blank = started(StoredAttributes.NONE);
 
         blank.agree(1, new TreeMap<>(Map.of(1, blank.report(keepers), 3, started(copy(3, "6")).report(keepers))),
-                List.of(1, 2, 3), _ -> 1);
+                List.of(1, 2, 3), _ -> 1, 0);
 
         assertThat(blank.report(keepers).stored()).isEqualTo(StoredAttributes.NONE);
     }
@@ -128,13 +133,13 @@ class AttributeTableTest {
         }
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(Keepers.NONE))), List.of(1, 2, 3),
-                node -> node % 3);
+                node -> node % 3, 0);
 
         assertThat(table.all()).extracting(NodeAttribute::node).containsExactly(1);
     }
 
     private static void agreeAlone(AttributeTable table, Keepers recorded) {
-        table.agree(1, new TreeMap<>(Map.of(1, table.report(recorded))), List.of(1, 2), _ -> 1);
+        table.agree(1, new TreeMap<>(Map.of(1, table.report(recorded))), List.of(1, 2), node -> node % 2, 0);
     }
 
     /** ERA:NODES/NEEDED, or ERA? if they are unknown. */

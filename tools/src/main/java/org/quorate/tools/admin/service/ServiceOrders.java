@@ -100,8 +100,10 @@ public final class ServiceOrders {
             throw new WrongInput(name + " has no instances; leave out '--old-data'");
         }
         var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
-        return change.with(change.effect()
-                .risking(Key.DATA_LOSS, "the data that only an absent node has would be lost"));
+        var copies = instances().stream().map(one -> "The copy on " + one.node() + ": "
+                + (one.note().isEmpty() ? one.role() : one.note()) + ".").toList();
+        return change.with(new Effect(copies, List.of(), List.of()).and(change.effect())
+                .risking(Key.DATA_LOSS, "the data that only another node has would be lost, also when it returns"));
     }
 
     /** Restarts one instance, and the primary without a switchover. */
