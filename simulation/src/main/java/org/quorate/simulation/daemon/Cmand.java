@@ -226,6 +226,10 @@ public final class Cmand implements GroupMember.Listener {
     @Override
     public void viewInstalled(View view) {
         this.view = view.members();
+        var world = node.site().world();
+        world.happened(new WorldEvent.ViewEntered(node.machine().id(), world.machines().stream()
+                .filter(machine -> view.members().stream().anyMatch(address -> isOf(machine.name().name(), address)))
+                .map(Machine::id).toList()));
         var peers = view.members().stream().map(Peer::new).toList();
         on(new MembershipEvent.ViewInstalled(new ViewId(view.creator(), view.number()), peers));
     }

@@ -34,6 +34,8 @@ public final class CutOffByMore implements Invariant {
     private final List<WorldEvent.CalledOff> answers = new ArrayList<>();
     /** The voting records that each node has begun to store since it last installed an epoch. */
     private final List<Vote> cast = new ArrayList<>();
+    /** The latest view that each node has entered since it last installed an epoch. */
+    private final SortedMap<NodeId, Vote> views = new TreeMap<>();
     private final boolean twoNode;
     private final Duration untilKnown;
     private World world;
@@ -82,6 +84,8 @@ public final class CutOffByMore implements Invariant {
             leave(node);
         } else if (happening instanceof WorldEvent.CalledOff answer && !answers.contains(answer)) {
             answers.add(answer);
+        } else if (happening instanceof WorldEvent.ViewEntered(var node, var members) && world != null) {
+            views.put(node, new Vote(node, members, world.time().now()));
         } else if (happening instanceof WorldEvent.RecordProposed(var node, var record) && world != null) {
             cast.add(new Vote(node, record.members().stream().map(start -> start.id()).toList(), world.time().now()));
         }
@@ -124,6 +128,7 @@ public final class CutOffByMore implements Invariant {
 
     private void leave(NodeId node) {
         cast.removeIf(vote -> vote.node().equals(node));
+        views.remove(node);
         var before = present.remove(node);
         if (before != null && world != null) {
             left.removeIf(one -> !isRecent(one));
@@ -148,11 +153,13 @@ public final class CutOffByMore implements Invariant {
 
     /**
      * Whether a member has just voted for this epoch's record, and has yet to hear the end of the exchange. No protocol
-     * tells all members at once, and with its vote it has left the epoch that it still shows.
+     * tells all members at once, and with its vote it has left the epoch that it still shows. A takeover stores no
+     * record, so there the member's place in the same view stands for that vote.
      */
     private boolean isAboutToInstall(NodeId node, Epoch epoch) {
         var members = epoch.members().stream().map(Member::id).toList();
-        return present.getOrDefault(node, Epoch.NONE).number() < epoch.number() && cast.stream().anyMatch(vote ->
+        var votes = epoch.takeover().underWay() ? views.values() : cast;
+        return present.getOrDefault(node, Epoch.NONE).number() < epoch.number() && votes.stream().anyMatch(vote ->
                 vote.node().equals(node) && vote.members().equals(members)
                         && world.time().now().isBefore(vote.when().plus(untilKnown)));
     }

@@ -104,6 +104,9 @@ public sealed interface WorldEvent {
     /** A cmand has begun to store a new voting record. */
     record RecordProposed(NodeId node, VotingRecord record) implements Explaining {}
 
+    /** A cmand has a new view, and so has left its epoch, although it shows that until the exchange has ended. */
+    record ViewEntered(NodeId node, List<NodeId> members) implements Explaining {}
+
     /** A cmand was told that the wait for a node's watchdog has settled its failures through an epoch. */
     record WaitedOut(NodeId at, NodeId node, long through) implements Explaining {}
 

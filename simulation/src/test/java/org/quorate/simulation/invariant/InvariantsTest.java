@@ -291,6 +291,21 @@ class InvariantsTest {
         assertThat(cutOff(2, 5, course.toArray(WorldEvent[]::new))).as("it has not voted").isPresent();
     }
 
+    @Test
+    void aMemberOfATakeoverCountsFromItsView() {
+        var all = epoch(5, 3, 1, 2, 3, 4, 5);
+        var majority = takingOver(Takeover.Kind.STARTUP, epoch(6, 3, 2, 3, 4));
+        var course = List.of(installed(1, all), installed(3, all), installed(5, all), installed(2, majority),
+                installed(4, majority));
+        BiFunction<Duration, Epoch, Optional<String>> afterView = (time, view) -> cutOffAfter(time, 2, 5,
+                Stream.concat(course.stream(), Stream.of(new WorldEvent.ViewEntered(new NodeId(3),
+                        view.members().stream().map(Member::id).toList()))).toArray(WorldEvent[]::new));
+
+        assertThat(afterView.apply(Duration.ofMillis(60), majority)).isEmpty();
+        assertThat(afterView.apply(Duration.ofMillis(2100), majority)).as("it never came").isPresent();
+        assertThat(afterView.apply(Duration.ZERO, epoch(6, 3, 1, 3, 5))).as("it is with others").isPresent();
+    }
+
     private static WorldEvent vote(int node, Epoch epoch) {
         var votes = new VoteTable(new TreeMap<>(), 0, 0, "", 1);
         return new WorldEvent.RecordProposed(new NodeId(node), new VotingRecord(epoch.number(), votes,

@@ -49,8 +49,10 @@ class StorageTrioTest {
         OTHERS.forEach(node -> trio.blade(node).powerOff());
         trio.await("the loss of quorum", () -> trio.at(1, "cman_tool", "status").out().contains("Activity blocked"));
         trio.await("the override", () -> trio.at(1, "cman_tool", "expected", "-e", "1").success());
-        OTHERS.forEach(node -> trio.await("the confirmation",
-                () -> trio.at(1, "quorate", "fence", "confirm", "amcluster" + node, "--force").success()));
+        trio.await("the takeover", () -> !trio.at(1, "cman_tool", "status").out().contains("Activity blocked"));
+        assertThat(trio.at(1, "quorate", "fence", "confirm", "amcluster2", "--yes").text())
+                .contains("still wait for the fencing of amcluster3");
+        trio.at(1, "quorate", "fence", "confirm", "amcluster3", "--yes").text();
         trio.await("the first node runs db", () -> trio.where("work:db").equals(List.of(1)));
     }
 }

@@ -15,8 +15,8 @@ import org.quorate.time.Moment;
  * lease by fencing it. A node of a pair takes them in place of those of a silent peer. A node that has taken over with
  * a minority needs them besides the votes, because the absent nodes may boot and fence it.
  *
- * <p>The key may also have been removed just before this node met the others again. So it is in doubt after the return
- * of this node as a victim, and in a pair after each change of the members, until the disks have confirmed it.
+ * <p>The key may also have been removed just before this node met the others again. So it is in doubt after a time
+ * without quorum or as a victim, and in a pair after each change of the members, until the disks have confirmed it.
  */
 public final class AccessLease {
     /** Questions in one lease. The first is asked when the peer has been silent for one such part. */
@@ -31,6 +31,8 @@ public final class AccessLease {
     private Optional<Moment> confirmed = Optional.empty();
     /** When the latest doubt about the key arose; empty if none has. */
     private Optional<Moment> changed = Optional.empty();
+    /** Whether the present epoch has a record. Without one, other nodes may be fencing this one. */
+    private boolean hadRecord;
     /** Whether this node has been in a takeover since the members of its record were a majority of cluster.conf. */
     private boolean tookOver;
     /** Whether the latest question was asked to settle a doubt. */
@@ -50,7 +52,9 @@ public final class AccessLease {
     void epochInstalled(Agreement agreement, Moment now) {
         var epoch = me.epoch();
         boolean doubt = me.settings().storage().decidesRace() ? !epoch.joined().isEmpty() || !epoch.left().isEmpty()
-                : !me.settings().storage().own().isEmpty() && agreement.hadVictim(me.self().name());
+                : !me.settings().storage().own().isEmpty()
+                        && (agreement.hadVictim(me.self().name()) || !hadRecord && agreement.record().isPresent());
+        hadRecord = agreement.record().isPresent();
         changed = doubt ? Optional.of(now) : changed;
         tookOver = epoch.takeover().underWay()
                 || tookOver && (agreement.record().isEmpty() || !isMajorityOfFile(epoch.names(), false));

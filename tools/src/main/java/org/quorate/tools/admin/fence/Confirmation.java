@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.api.cman.CmanClient;
 import org.quorate.api.fence.FenceClient;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -14,6 +15,7 @@ import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.ccs.Login;
+import org.quorate.tools.cman.TakeoverWait;
 import org.quorate.tools.fence.FileSystemRisk;
 import org.quorate.tools.fence.RunningVictim;
 import org.quorate.wire.RefusedException;
@@ -37,14 +39,29 @@ record Confirmation(ActiveConfig active, String node, Duration patience, boolean
             active.quorateStatus();
             return PlannedChange.none(node + " does not have to be fenced." + pause);
         }
-        var released = status.services().stream().filter(one -> one.owner().equals(node) && !one.frozen())
+        var others = otherVictimsOfTakeover();
+        String more = others.isEmpty() ? ""
+                : " The services still wait for the fencing of " + String.join(", ", others) + ".";
+        var released = status.services().stream()
+                .filter(one -> one.owner().equals(node) && !one.frozen() && others.isEmpty())
                 .map(one -> new Effect.Service(one.name(), false, false,
                         List.of(one.name() + " may then start on another node."))).toList();
         var risks = Stream.concat(
                 Stream.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs"),
                 FileSystemRisk.of(active.paths(), Optional.of(active.config()), node).stream()).toList();
-        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause), released,
-                Key.CONFIRMATION.each(risks)), true, status.servicesKnown(), this::give);
+        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause + more), released,
+                Key.CONFIRMATION.each(risks)), true, status.servicesKnown() && others.isEmpty(), this::give);
+    }
+
+    /** A takeover starts nothing before all its victims are off, so the cluster cannot settle while these are left. */
+    private List<String> otherVictimsOfTakeover() throws IOException {
+        try (var cman = CmanClient.connect(active.paths(), ActiveConfig.PROGRAM)) {
+            var epoch = cman.status().present();
+            return TakeoverWait.unfenced(epoch).stream()
+                    .filter(victim -> epoch.takeover().underWay() && !victim.equals(node)).toList();
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
     }
 
     /** On one connection, by which fenced knows the failure that the word was given for. */
