@@ -69,6 +69,9 @@ public final class FileFindings {
         return validation.and(validation.config().map(SettingAdvice::of).orElse(List.of()))
                 .and(validation.config().map(config -> FenceFindings.faults(config, fenceAgents::metadataIfInstalled))
                         .orElse(List.of()))
+                .and(validation.config()
+                        .map(config -> FenceFindings.undeclaredStorage(config, fenceAgents::metadataIfInstalled))
+                        .orElse(List.of()))
                 .and(file.root().map(root -> EssentialFindings.problems(root, active, EssentialsSurvey.ofThisMachine()))
                         .orElse(List.of()));
     }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.fence.PacemakerRedirect;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Problem;
@@ -58,6 +59,28 @@ public final class FenceFindings {
         }
         return Problems.inOrder(
                 Stream.concat(PacemakerRedirect.warning(config.root()).stream(), problems.inOrder().stream()));
+    }
+
+    /**
+     * The methods that are {@link UndeclaredStorage}. A running cluster reports those as devices that fail their test.
+     *
+     * @param metadata as for {@link #faults}
+     */
+    public static List<Problem> undeclaredStorage(ClusterConfig config,
+            Function<String, Optional<AgentMetadata>> metadata) {
+        var problems = new Problems();
+        var agents = new HashMap<String, AgentMetadata>();
+        Function<FenceDevice, AgentMetadata> described = device -> agents.computeIfAbsent(device.agent(),
+                name -> metadata.apply(name).orElse(AgentMetadata.NONE));
+        for (var use : uses(config)) {
+            if (described.apply(use.device()).onlyCutsAccess() && config.node(use.node()).filter(node -> node.methods()
+                    .stream().map(FenceMethod::devices).filter(use.device()::isAmong)
+                    .anyMatch(all -> UndeclaredStorage.in(all, node.unfence(), described).isPresent())).isPresent()) {
+                problems.warning(use.element(), "fence-leaves-running", use.subject() + " cannot reboot, so its method"
+                        + " leaves the node running and never counts", "name the device in the node's <unfence>");
+            }
+        }
+        return problems.inOrder();
     }
 
     /** Each plug once, even if a method names it for off and for on. */

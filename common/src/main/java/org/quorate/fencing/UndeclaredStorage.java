@@ -27,7 +27,7 @@ public final class UndeclaredStorage {
             return Optional.empty();
         }
         return taken.stream().findFirst().map(device -> device.agentName() + " cannot reboot, so it leaves the node"
-                + " running; name device " + device.name() + " in the node's <unfence>, and add a watchdog. If it"
+                + " running; name device " + device.name() + " in the node's <unfence>, and have a watchdog. If it"
                 + " does switch the power, use it with the actions off and on");
     }
 }

@@ -115,9 +115,9 @@ record Findings(DaemonAnswers answers, long nowMs) {
             var record = service.record();
             if (record.is(ServiceState.STOPPED, ServiceState.FAILED) || record.partial()) {
                 String decision = service.decisions().isEmpty() ? "" : service.decisions().getLast().line();
-                // A decision to wait has the reason already.
-                causes.put(record.name().text(), joined(decision,
-                        decision.contains(service.waitsFor()) ? "" : "it waits for " + service.waitsFor()));
+                // A decision to wait has the reason already, without a label such as "a fencing:".
+                boolean told = decision.contains(service.waitsFor().replaceFirst("^a \\w+: ", ""));
+                causes.put(record.name().text(), joined(decision, told ? "" : "it waits for " + service.waitsFor()));
             }
         }
         causes.values().removeIf(String::isEmpty);

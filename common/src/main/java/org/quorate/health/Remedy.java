@@ -169,12 +169,13 @@ public enum Remedy {
         if (service.frozen() || view.locked()) {
             return down.advised(service.frozen() ? UNFREEZE : UNLOCK);
         }
+        boolean starting = view.evidence().findings().stream().anyMatch(one -> one.isAdvised(AWAIT_ABSENT));
         return view.evidence().waitOf(service.name()).map(wait -> switch (wait.reason()) {
             case DEPENDENCY -> forDependent(down, rootOf(wait, view.evidence()), view);
             case FENCING -> down.advised(AWAIT_FENCING);
             case RETRY -> down.advised(AWAIT_RETRY);
             case NO_NODE -> down.advised(AWAIT_NODE);
-        }).orElse(down);
+        }).orElse(starting ? down.advised(AWAIT_FENCING) : down);
     }
 
     /** The first service in a chain of dependencies that waits for no other. */

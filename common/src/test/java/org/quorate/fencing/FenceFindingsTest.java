@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,14 @@ class FenceFindingsTest {
         return ClusterConfig.read(("<cluster name='c' config_version='1'><clusternodes>" + uses
                 + "</clusternodes><fencedevices>" + devices + "</fencedevices></cluster>")
                 .getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+    }
+
+    @Test
+    void anUnknownAgentThatDescribesItselfAsStorageIsAMistake() {
+        var storage = new AgentMetadata(Map.of("action", "off"), List.of(), Set.of("on", "off"), Optional.empty());
+
+        assertThat(FenceFindings.undeclaredStorage(config("san; ; ", "scsi; ; "), _ -> Optional.of(storage)))
+                .singleElement().matches(Problem::isMistake).asString().contains("n1", "fence-leaves-running");
     }
 
     @ParameterizedTest(name = "{0} and {1}")

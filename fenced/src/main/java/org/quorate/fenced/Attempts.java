@@ -10,6 +10,7 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.fenced.core.state.FenceEffect;
+import org.quorate.fenced.core.state.Reason;
 
 /** The progress of this node's attempts to fence, for display only. Any thread may use it. */
 final class Attempts {
@@ -23,10 +24,16 @@ final class Attempts {
 
     synchronized void follow(FenceEffect effect) {
         switch (effect) {
+            // The status names its own remedy, and shows this step for minutes.
+            case FenceEffect.Waiting(var victim, var delay, var why)
+                    when why == Reason.ABSENT_ON || why == Reason.ABSENT_UNKNOWN ->
+                    step(victim, (why == Reason.ABSENT_ON ? "it has power" : "it may have power")
+                            + ", so its fencing waits about " + Math.ceilDiv(delay.toSeconds(), 30) * 30 + " s in all");
             case FenceEffect.Waiting waiting -> step(waiting.victim(), effect.line());
             case FenceEffect.Helpless(var victim) -> step(victim, "cluster.conf has no fence method for it");
             case FenceEffect.LeftRunning(var victim) -> step(victim, "its fence methods only cut off its storage");
-            case FenceEffect.ReportCutOff cut -> step(cut.victim(), "its storage is cut off, but it may still run");
+            case FenceEffect.ReportCutOff cut -> step(cut.victim(), "its storage is cut off, but it may still run"
+                    + (cut.awaited() ? " until its watchdog has reset it" : ""));
             case FenceEffect.RunMethod run ->
                     step(run.victim(), "attempt " + run.round() + " runs method " + run.level() + devicesOf(run));
             case FenceEffect.AllFailed all -> step(all.victim(),

@@ -36,6 +36,13 @@ class AttemptsTest {
     }
 
     @Test
+    void tellsTheWholeWaitOfAStartWithoutACommand() {
+        attempts.follow(new FenceEffect.Waiting(VICTIM, Duration.ofMillis(268_100), Reason.ABSENT_ON));
+        assertThat(attempts.all()).map(FenceReply.Attempt::step)
+                .containsExactly("it has power, so its fencing waits about 270 s in all");
+    }
+
+    @Test
     void keepsTheAgentsErrorUntilTheNodeIsNoVictim() {
         attempts.follow(new FenceEffect.MethodFailed(VICTIM, 1, "wrong password", 9));
         attempts.follow(new FenceEffect.AllFailed(VICTIM, 1, 9, Duration.ofSeconds(3)));

@@ -34,6 +34,8 @@ import org.quorate.fenced.agent.DeviceChecks;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FenceEvent.DevicesChecked;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
+import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.fenced.core.state.Power;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.fencing.TestReport;
@@ -66,6 +68,10 @@ class DeviceChecksTest {
     }
 
     private static ClusterConfig pairWithOneDevice() {
+        return pairWithOneDevice("fence_good");
+    }
+
+    private static ClusterConfig pairWithOneDevice(String agent) {
         return ClusterConfig.read("""
                 <cluster name="test" config_version="1">
                   <clusternodes>
@@ -74,9 +80,9 @@ class DeviceChecksTest {
                       <method name="1"><device name="good" port="7"/></method>
                     </fence></clusternode>
                   </clusternodes>
-                  <fencedevices><fencedevice name="good" agent="fence_good"/></fencedevices>
+                  <fencedevices><fencedevice name="good" agent="%s"/></fencedevices>
                 </cluster>
-                """.getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
+                """.formatted(agent).getBytes(StandardCharsets.UTF_8)).config().orElseThrow();
     }
 
     @Test
@@ -95,6 +101,22 @@ class DeviceChecksTest {
 
             assertThat(busy).doesNotExist();
             assertThat(checks.failed()).isEmpty();
+        }
+    }
+
+    @Test
+    void aCheckOfAKeyHasTheFingerprintThatTheCoreKnows() throws Exception {
+        var paths = new Paths(root);
+        agent(paths, "fence_scsi", SAYS_WHAT_IT_IS + "cat > /dev/null\n");
+        var config = pairWithOneDevice(paths.at("usr/share/quorate/fence/fence_scsi").toString());
+        var events = new LinkedBlockingQueue<FenceEvent>();
+        try (var checks = new DeviceChecks(AgentCatalogue.of(paths), () -> config, 1, events::add, _ -> { })) {
+            checks.begin();
+            checks.install(epoch(1, 2));
+
+            var node = FencePolicy.of(config).node(new NodeName("node2")).orElseThrow();
+            assertThat(events.poll(60, TimeUnit.SECONDS))
+                    .isEqualTo(new MethodChecked(node.name(), node.firstMethod(), Power.ON));
         }
     }
 

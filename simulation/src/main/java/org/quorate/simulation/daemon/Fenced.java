@@ -109,7 +109,7 @@ final class Fenced {
     }
 
     private Optional<FencePolicy.Node> policyOf(NodeName other) {
-        return node.config().node(other.name()).map(one -> FencePolicy.Node.of(one, node.config()));
+        return FencePolicy.of(node.config()).node(other);
     }
 
     SimulatedProcess process() {

@@ -36,7 +36,7 @@ class PostgresOverrideTest {
                 OTHERS.forEach(node -> nodes.blade(node).powerOn());
 
                 nodes.await("the wait for node1", () -> words(nodes, 3, "quorate status")
-                        .contains("it has power, so it may be booting"));
+                        .contains("it has power, so its fencing waits"));
                 assertThat(words(nodes, 3, "quorate status")).contains("quorate node fence node1")
                         .doesNotContain("fence confirm");
                 nodes.sh(1, "test -e /run/same-boot");

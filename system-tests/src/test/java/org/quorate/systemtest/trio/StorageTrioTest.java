@@ -29,7 +29,9 @@ class StorageTrioTest {
                 goOnAlone(trio);
                 trio.blade(1).links(Links.NONE);
                 OTHERS.forEach(node -> trio.blade(node).powerOn());
-                trio.await("the majority waits", () -> trio.at(2, "quorate", "status").out().contains("waits"));
+                trio.await("the majority waits", () -> status(trio).contains("its fencing waits about 240 s")
+                        && status(trio).contains("It starts by itself once the failed node is fenced."));
+                assertThat(status(trio)).doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
                 assertThat(trio.where("work:db")).containsExactly(1);
 
                 Polling.await("the majority runs db", Duration.ofMinutes(5), Duration.ofMillis(500))
@@ -41,6 +43,10 @@ class StorageTrioTest {
                 trio.report(Path.of("target", "storage-trio"));
             }
         }
+    }
+
+    private static String status(Trio trio) {
+        return trio.at(2, "quorate", "status").out().replaceAll("\\s+", " ");
     }
 
     private static void goOnAlone(Trio trio) {

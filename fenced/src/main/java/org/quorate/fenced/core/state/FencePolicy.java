@@ -15,6 +15,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.fencing.ReservationKey;
 
 /**
  * The fencing settings that the core needs.
@@ -85,8 +86,8 @@ public record FencePolicy(
             switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
         }
 
-        /** As cluster.conf has it. */
-        public static Node of(NodeConfig node, ClusterConfig config) {
+        /** The node has the keys that its agents get, since the fingerprints of tests and runs include those. */
+        private static Node of(NodeConfig node, ClusterConfig config) {
             var first = node.methods().stream().findFirst();
             var switching = new TreeMap<Integer, String>();
             var storage = new ArrayList<Integer>();
@@ -125,7 +126,7 @@ public record FencePolicy(
                 written ? Optional.of(config.fence().raceDelay()) : Optional.empty(),
                 token.multipliedBy(NOTICING_PERCENT).dividedBy(100), token, config.cman().twoNode(),
                 config.cman().lastNodeStanding(), WatchdogConfig.of(config).isPresent(),
-                config.nodes().stream().map(node -> Node.of(node, config)).toList(), List.of());
+                ReservationKey.complete(config).stream().map(node -> Node.of(node, config)).toList(), List.of());
     }
 
     /** The same, which remembers the nodes that an earlier one had: one of them may be a victim. */
