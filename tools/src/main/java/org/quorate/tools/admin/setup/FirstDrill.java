@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.config.fence.FenceDevice;
 import org.quorate.proof.Provable;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
@@ -24,8 +25,10 @@ record FirstDrill(ClusterConfig config) {
         String test = "  * Test fencing: '" + COMMAND + "' resets each node in turn.";
         boolean guesses = config.cman().twoNode() && config.root().children("fence_daemon")
                 .allMatch(daemon -> daemon.attribute("race_delay").isEmpty());
+        boolean resumes = config.nodes().stream().flatMap(node -> node.methods().stream())
+                .flatMap(method -> method.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff);
         return !guesses ? List.of(test) : List.of(test, "    Without such a drill, which times the devices, a failover"
-                + " after a hang waits about 22 s longer than the token timeout.");
+                + " after a hang waits about " + (resumes ? 43 : 22) + " s longer than the token timeout.");
     }
 
     /**

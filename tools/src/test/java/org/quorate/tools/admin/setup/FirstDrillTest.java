@@ -39,6 +39,7 @@ class FirstDrillTest {
         assertThat(drill("a b c", "fence_ipmilan", false).advice()).singleElement().asString()
                 .contains("'quorate drill --fence'");
         assertThat(drill("a b", "fence_ipmilan", false).advice().getLast()).contains("22 s longer");
+        assertThat(drill("a b", "fence_virsh", false).advice().getLast()).contains("43 s longer");
     }
 
     @Test
