@@ -31,7 +31,8 @@ final class Attempts {
                             + ", so its fencing waits about " + Math.ceilDiv(delay.toSeconds(), 30) * 30 + " s in all");
             case FenceEffect.Waiting waiting -> step(waiting.victim(), effect.line());
             case FenceEffect.Helpless(var victim) -> step(victim, "cluster.conf has no fence method for it");
-            case FenceEffect.LeftRunning(var victim) -> step(victim, "its fence methods only cut off its storage");
+            case FenceEffect.LeftRunning(var victim) -> byVictim.put(victim.name(),
+                    new FenceReply.Attempt(victim.name(), "", "its fence methods only cut off its storage"));
             case FenceEffect.ReportCutOff cut -> step(cut.victim(), "its storage is cut off, but it may still run"
                     + (cut.awaited() ? " until its watchdog has reset it" : ""));
             case FenceEffect.RunMethod run ->

@@ -88,7 +88,8 @@ final class ServiceHistory {
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
                     WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
-                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _,
+                    WorldEvent.ViewEntered _ -> false;
         });
     }
 
@@ -117,7 +118,8 @@ final class ServiceHistory {
                     WorldEvent.DiskVotesLeased _, WorldEvent.Evicted _, WorldEvent.CmandStarted _,
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
                     WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
-                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _ -> false;
+                    WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _,
+                    WorldEvent.ViewEntered _ -> false;
         };
     }
 

@@ -29,9 +29,9 @@ class StorageTrioTest {
                 goOnAlone(trio);
                 trio.blade(1).links(Links.NONE);
                 OTHERS.forEach(node -> trio.blade(node).powerOn());
-                trio.await("the majority waits", () -> status(trio).contains("its fencing waits about 240 s")
-                        && status(trio).contains("It starts by itself once the failed node is fenced."));
-                assertThat(status(trio)).doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
+                trio.await("db waits", () -> trio.at(2, "cat", "/var/log/cluster/rgmanager.log").out()
+                        .contains("amcluster1 failed and may still run it"));
+                String waiting = status(trio);
                 assertThat(trio.where("work:db")).containsExactly(1);
 
                 Polling.await("the majority runs db", Duration.ofMinutes(5), Duration.ofMillis(500))
@@ -39,6 +39,8 @@ class StorageTrioTest {
 
                 Violations.assertNone(trio.counter().twice());
                 assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer have its key");
+                assertThat(waiting).contains("its fencing waits about 240 s", "quorate node fence amcluster1")
+                        .doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
             } finally {
                 trio.report(Path.of("target", "storage-trio"));
             }
