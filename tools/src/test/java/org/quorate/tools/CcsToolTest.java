@@ -50,10 +50,11 @@ class CcsToolTest {
     }
 
     @Test
-    void importPrintsAClusterConfAndChangesNothing() throws Exception {
+    void importWithoutAgentsPrintsAnUncheckedFileAndChangesNothing() throws Exception {
         Path cib = Files.writeString(root.resolve("cib.xml"),
                 "<cib><configuration><nodes><node id='1' uname='a'/></nodes></configuration></cib>");
-        assertThat(run("import", cib.toString())).isZero();
+        assertThat(run("import", cib.toString())).isOne();
+        assertThat(err.text()).contains("The failovers are NOT CHECKED");
         assertThat(out.text()).contains("<clusternode name=\"a\" nodeid=\"1\"/>");
         assertThat(paths.clusterConf()).doesNotExist();
     }
