@@ -2,8 +2,12 @@ package org.quorate.simulation.invariant;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
+import org.quorate.api.cman.Takeover;
 import org.quorate.simulation.world.WorldEvent;
 
 /**
@@ -16,10 +20,15 @@ public final class NothingHeldOnceSettled implements Invariant {
     private final SortedMap<NodeId, Long> quorateIn = new TreeMap<>();
     /** The last epoch through which each node was waited out. */
     private final SortedMap<NodeId, Long> settledThrough = new TreeMap<>();
+    /** The nodes whose present epoch is a takeover that waits until all others are off. */
+    private final SortedSet<NodeId> waiting = new TreeSet<>();
 
     @Override
     public Optional<String> judge(WorldEvent happening) {
         locks.on(happening);
+        if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch)) {
+            followWait(node, epoch);
+        }
         if (happening instanceof WorldEvent.EpochInstalled(var node, var epoch) && epoch.quorate()) {
             quorateIn.put(node, epoch.number());
         } else if (happening instanceof WorldEvent.PoweredOff(var node)) {
@@ -32,6 +41,15 @@ public final class NothingHeldOnceSettled implements Invariant {
             return check(node);
         }
         return Optional.empty();
+    }
+
+    /** The end of such a wait is later than all epochs of the nodes that are off, whatever numbers they had reached. */
+    private void followWait(NodeId node, Epoch epoch) {
+        if (epoch.takeover().kind() == Takeover.Kind.WAITING) {
+            waiting.add(node);
+        } else if (waiting.remove(node) && epoch.quorate() && !epoch.takeover().underWay()) {
+            settledThrough.remove(node);
+        }
     }
 
     private Optional<String> check(NodeId node) {

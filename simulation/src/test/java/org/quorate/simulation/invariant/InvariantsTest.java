@@ -306,6 +306,18 @@ class InvariantsTest {
         assertThat(afterView.apply(Duration.ZERO, epoch(6, 3, 1, 3, 5))).as("it is with others").isPresent();
     }
 
+    @Test
+    void onlyAWaitingTakeoverEndsASettlementWithoutAHigherNumber() {
+        var settled = new WorldEvent.WaitedOut(ONE, TWO, 16);
+        var alone = installed(2, epoch(16, 1, 2));
+        var held = new LockHeld(TWO, MANAGER, LOCK, LockMode.EX);
+
+        assertThat(judge(new NothingHeldOnceSettled(),
+                installed(2, takingOver(Takeover.Kind.WAITING, epoch(15, 2, 2))), settled, alone, held)).isEmpty();
+        assertThat(judge(new NothingHeldOnceSettled(),
+                installed(2, takingOver(Takeover.Kind.RACE, epoch(15, 1, 2))), settled, alone, held)).isPresent();
+    }
+
     private static WorldEvent vote(int node, Epoch epoch) {
         var votes = new VoteTable(new TreeMap<>(), 0, 0, "", 1);
         return new WorldEvent.RecordProposed(new NodeId(node), new VotingRecord(epoch.number(), votes,
