@@ -44,6 +44,8 @@ XML
 }
 
 kind=postgres-8
+# A shutdown that is cut short in its checkpoint leaves a crash recovery to the next start.
+watches_progress=yes
 action=${1:-}
 
 validate() {

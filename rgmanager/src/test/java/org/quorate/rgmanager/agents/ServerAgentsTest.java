@@ -153,6 +153,36 @@ class ServerAgentsTest extends ServerAgentFixture {
         assertThat(Files.exists(bin.resolve("mysqld.clean"))).isEqualTo(awaited);
     }
 
+    /** As in PostgreSQL, a child in a session of its own writes the checkpoint. It needs four times the limit. */
+    @ParameterizedTest
+    @CsvSource({"printf %100000s > $0.data, true", "echo waiting, false"})
+    void postgres8IsAwaitedWhileItsShutdownMakesProgress(String work, boolean awaited) throws IOException {
+        var bin = Files.createDirectories(folder.resolve("stand-in/usr/sbin"));
+        var data = Files.createDirectories(folder.resolve("data"));
+        Files.writeString(data.resolve("PG_VERSION"), "99\n");
+        Files.writeString(bin.resolve("postgres"), """
+                #!/usr/bin/env -S --default-signal=INT,QUIT bash
+                if [ "$1" = checkpoint ]; then
+                    for ((i = 0; i < 20; i++)); do %s; read -t 0.2 <> $0.fifo; done
+                    exit
+                fi
+                mkfifo $0.fifo
+                trap 'setsid $0 checkpoint & wait; : > $0.clean; exit' INT
+                trap 'kill $!; exit' QUIT
+                printf '%%s\\n' $$ 2 3 4 5 6 7 ready > "${@: -1}/postmaster.pid"
+                while :; do read -t 0.2 <> $0.fifo; done
+                """.formatted(work));
+        node.sh("chmod +x " + bin + "/*");
+        var attributes = Map.of("config_file", "/dev/null", "postmaster_user", "root", "shutdown_wait", "1",
+                "postmaster_options", "-D " + data);
+        String root = folder + "/stand-in";
+
+        assertThat(node.agent("postgres-8", "start", attributes, "QUORATE_ROOT", root).status()).isZero();
+        assertThat(node.agent("postgres-8", "stop", attributes, "QUORATE_ROOT", root).status()).isZero();
+
+        assertThat(Files.exists(bin.resolve("postgres.clean"))).isEqualTo(awaited);
+    }
+
     /** Runs functions that the agents share. */
     private String shell(String line, String service) {
         return Program.run(List.of("sh", "-c", ". " + Program.AGENTS + "/ocf-shellfuncs; . " + Program.AGENTS
