@@ -23,11 +23,11 @@ import org.quorate.system.InitLayout;
 import org.quorate.system.Paths;
 
 /**
- * The units and mounts that the script {@code boot-guard} keeps from starting at a node's boot. The file is beside
+ * The units, mounts and VMs that the script {@code boot-guard} keeps from starting at a node's boot. The file is beside
  * cluster.conf, because {@code /var} may not be mounted that early, and it exists only while it lists something.
  *
- * <p>Its first line is {@code format 1}. Each other is {@code unit NAME}, {@code mount DIRECTORY} or
- * {@code device PATH}, with the value as it is up to the end of the line.
+ * <p>Its first line is {@code format 1}. Each other is {@code unit NAME}, {@code mount DIRECTORY},
+ * {@code device PATH} or {@code vm NAME}, with the value as it is up to the end of the line.
  *
  * @param lines all but the first, sorted
  */
@@ -60,14 +60,15 @@ public record BootList(List<String> lines) {
         }).toList();
         var essentials = survey.of(config.root(), uses.stream().flatMap(use -> use.claims().stream()).toList());
         return new BootList(uses.stream().filter(use -> essentials.among(use.claims()).isEmpty())
-                .flatMap(use -> use.claims().stream().flatMap(claim -> linesOf(claim, use.mayRunHere())))
+                .flatMap(use -> Stream.concat(vmLine(use.part()).filter(_ -> use.mayRunHere()),
+                        use.claims().stream().flatMap(claim -> linesOf(claim, use.mayRunHere()))))
                 .filter(line -> line.chars().noneMatch(Character::isISOControl)).toList());
     }
 
     /** A node may have a mount of its own where the cluster shares one, or leaves it in place. */
     private static boolean isGuarded(Element part) {
         return switch (part.name()) {
-            case "systemd", "script", "fs" -> true;
+            case "systemd", "script", "fs", "vm" -> true;
             case "netfs" -> !part.attribute("no_unmount", "").matches("(?i)1|y|yes|true|on");
             case "ocf" -> part.attribute("type", "").equals("Filesystem")
                     && ExclusiveObject.clusterDevice("ocf", name -> part.attribute(name, "")).isEmpty();
@@ -86,6 +87,11 @@ public record BootList(List<String> lines) {
                     ? pathsOf(claim.value()).map(path -> "device " + path) : Stream.empty();
             case ADDRESS, VOLUME_GROUP -> Stream.empty();
         };
+    }
+
+    private static Stream<String> vmLine(Element part) {
+        return part.attribute("name").filter(name -> part.name().equals("vm") && !name.contains("/"))
+                .map(name -> "vm " + name).stream();
     }
 
     private static Stream<String> unitLine(String name) {
@@ -137,9 +143,10 @@ public record BootList(List<String> lines) {
         Files.deleteIfExists(paths.configFolder().resolve("boot-guard-members"));
     }
 
-    /** Whether it lists the unit or the mount point of a resource. */
+    /** Whether it lists the unit, the mount point or the VM of a resource. */
     boolean covers(Element resource) {
-        return EssentialsSurvey.claims(resource).stream().filter(claim -> !claim.isOfDisk())
-                .flatMap(claim -> linesOf(claim, true)).anyMatch(lines::contains);
+        return vmLine(resource).anyMatch(lines::contains)
+                || EssentialsSurvey.claims(resource).stream().filter(claim -> !claim.isOfDisk())
+                        .flatMap(claim -> linesOf(claim, true)).anyMatch(lines::contains);
     }
 }

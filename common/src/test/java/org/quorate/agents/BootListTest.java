@@ -50,6 +50,8 @@ class BootListTest {
         a | <fs device='/dev/v-g/lv'/>                   | device /dev/mapper/v--g-lv, device /dev/v-g/lv
         a | <netfs mountpoint='/a&#10;unit ssh.service'/> | ~~
         a | <netfs mountpoint='/a'/><netfs mountpoint='/b' no_unmount='1'/><clusterfs mountpoint='/c'/> | mount /a
+        a | <vm name='guest one'/><vm name='../x'/>      | vm guest one
+        b | <vm name='guest'/>                           | ~~
         a | <ocf type='Filesystem' directory='/a' device='LABEL=X'/> | device /dev/disk/by-label/X, mount /a
         """)
     void listsWhatTheServicesHaveOnANode(String node, String resources, String lines) {

@@ -59,7 +59,9 @@ class BootGuardTest {
             printf 'format 1\\nwanted loose.service\\n' > cluster/boot-guard-members
             printf '%s\\n' 'format 1' 'device /run/disk' 'mount /run/m/absent' 'mount /run/m/data one' \\
                 'unit api.service' 'unit db.service' 'unit job.service' 'unit late.service' 'unit web.service' \\
-                > cluster/boot-guard
+                'vm guest one' > cluster/boot-guard
+            mkdir -p libvirt/qemu/autostart
+            ln -s '../guest one.xml' ../own.xml libvirt/qemu/autostart
             mount -o remount,exec /run
             for name in fstab sysv; do
                 cp /run/generators/systemd-$name-generator /run/systemd/system-generators
@@ -76,6 +78,7 @@ class BootGuardTest {
                 Program.ETC.resolve("systemd/quorate-boot-release.service"))) {
             var ranAndMounted = "ls /run | grep ^ran-; findmnt -nlo TARGET | grep ^/run/m/";
             assertThat(systemd.run(ranAndMounted).output()).isEqualTo("ran-own\n/run/m/own\n");
+            assertThat(systemd.run("ls /etc/libvirt/qemu/autostart").output()).isEqualTo("own.xml\n");
             assertThat(systemd.run("systemctl is-active local-fs.target multi-user.target api.socket").output())
                     .isEqualTo("active\nactive\ninactive\n");
             assertThat(systemd.run("systemctl --failed --no-legend; find /run/systemd/system -type f"))
