@@ -90,8 +90,8 @@ public final class RgTest {
             case "rules" -> rules();
             case "delta" -> delta(arguments);
             case "effect" -> effect(arguments);
-            case "noop" -> configuration(arguments, AgentCalls.inWords(out));
-            default -> configuration(arguments, AgentCalls.really(agents, err));
+            case "noop" -> configuration(arguments, AgentCalls.inWords(out), false);
+            default -> configuration(arguments, AgentCalls.really(agents, err), true);
         };
     }
 
@@ -106,7 +106,7 @@ public final class RgTest {
         return reader.isPresent() ? SUCCESS : UNREADABLE;
     }
 
-    private int configuration(List<String> words, AgentCalls calls) throws InterruptedException {
+    private int configuration(List<String> words, AgentCalls calls, boolean really) throws InterruptedException {
         err.println("Running in test mode.");
         if (words.isEmpty()) {
             out.print(HELP);
@@ -128,6 +128,16 @@ public final class RgTest {
         }
         if (AbsentAgents.of(cluster.get(), rules, words).refuses(out, err)) {
             return FAILURE;
+        }
+        if (really && words.size() == 4 && words.get(1).equals("start")) {
+            var services = configuration.resources().refer(words.get(2), words.get(3)).stream()
+                    .flatMap(resource -> configuration.tree().rootsUsing(resource).stream())
+                    .map(root -> root.resource().fullName()).toList();
+            var objection = RunningElsewhere.objection(Paths.ofSystem(), services);
+            if (objection.isPresent()) {
+                err.println("rg_test: " + objection.get());
+                return FAILURE;
+            }
         }
         Optional<Integer> status = new TestMode(configuration, calls, out, err).run(words.subList(1, words.size()));
         if (status.isEmpty()) {
