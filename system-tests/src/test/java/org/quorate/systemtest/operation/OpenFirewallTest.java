@@ -2,8 +2,11 @@ package org.quorate.systemtest.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +31,8 @@ class OpenFirewallTest {
             mkdir /run/dbus && dbus-daemon --system --fork && firewalld &&
             until firewall-cmd --state; do sleep 1; done &&
             firewall-cmd --permanent --zone=drop --add-interface=bond0 && firewall-cmd --reload""";
+    /** {@code quorate node add} and {@code remove} run it on the members. */
+    private static final String SCRIPT = "tools/src/main/resources/org/quorate/tools/admin/setup/open-firewall.sh";
 
     static Stream<Arguments> firewalls() {
         return Stream.of(Arguments.of("nftables", NFTABLES, "nft flush ruleset && nft -f /etc/nftables.conf"),
@@ -61,20 +66,29 @@ class OpenFirewallTest {
         }
     }
 
-    private static void opensTheKernelsPortOnlyToNodes(Machines machines, String reload) {
-        String open = """
-                echo '<cluster name="c" config_version="1"><clusternodes><clusternode name="192.168.100.21" nodeid="1"/>
-                  <clusternode name="%s" nodeid="2"/></clusternodes><rm><resources>
-                  <clusterfs name="f" device="/dev/sdb" mountpoint="/srv/f" fstype="gfs2"/></resources>
-                  <service name="s"><clusterfs ref="f"/></service></rm></cluster>' > /etc/cluster/cluster.conf &&
-                quorate open-firewall &&\s""" + reload;
-        machines.sh(machines.machine(1), open.formatted("192.168.100.22"));
-        assertThat(passes(machines, 21065)).isFalse();
-
+    private static void opensTheKernelsPortOnlyToNodes(Machines machines, String reload) throws IOException {
+        var node = machines.machine(1);
         String client = machines.site().client().run(Duration.ofMinutes(1), "ip", "route", "get", "192.168.100.21")
                 .text().replaceFirst("(?s).* src (\\S+).*", "$1");
-        machines.sh(machines.machine(1), open.formatted(client));
+        Files.copy(Build.HOME.resolve(SCRIPT), node.root().orElseThrow().resolve("etc/open-firewall.sh"));
+        String follow = "sh /etc/open-firewall.sh %s 21065/tcp@" + client;
+        assertThat(machines.sh(node, follow.formatted("--admit"))).as("without rules for single nodes").isEmpty();
+        String open = """
+                echo '<cluster name="c" config_version="1"><clusternodes><clusternode name="192.168.100.21" nodeid="1"/>
+                  <clusternode name="%s" nodeid="2"/></clusternodes></cluster>' > /etc/cluster/cluster.conf &&
+                quorate open-firewall &&\s""" + reload;
+        machines.sh(node, open.formatted("192.168.100.22"));
+        assertThat(passes(machines, 21065)).isFalse();
+
+        machines.sh(node, open.formatted(client));
         assertThat(passes(machines, 21065)).isTrue();
+
+        for (String option : List.of("--dismiss", "--admit")) {
+            for (String step : List.of(follow.formatted(option), reload)) {
+                machines.sh(node, step);
+                assertThat(passes(machines, 21065)).as("%s, %s", option, step).isEqualTo(option.equals("--admit"));
+            }
+        }
     }
 
     /** Nothing listens, so the kernel refuses a connection that the firewall lets pass. */

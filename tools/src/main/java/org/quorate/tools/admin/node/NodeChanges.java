@@ -23,6 +23,7 @@ import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.admin.setup.KernelPortRules;
 import org.quorate.tools.admin.setup.Newcomer;
 import org.quorate.tools.fence.LocalAgents;
 import org.quorate.whatif.NodePlan;
@@ -92,7 +93,12 @@ public final class NodeChanges {
 
     PlannedChange remove(String node) throws IOException {
         requireOther(node);
-        return retire(node, new ConfigChange(active, drafts.remove(node), "quorate node remove"), List.of(), List.of());
+        var change = new ConfigChange(active, drafts.remove(node), "quorate node remove");
+        var retirement = retire(node, change, List.of(), List.of());
+        return PlannedChange.of(retirement.effect(), progress -> {
+            retirement.action().run(progress);
+            new KernelPortRules(active.config(), membersWithout(node), steps).dismiss(node);
+        });
     }
 
     PlannedChange rename(String node, String name) throws IOException {
@@ -155,10 +161,15 @@ public final class NodeChanges {
     }
 
     private Newcomer newcomer(String node, ConfigChange change, String without) throws IOException {
-        var members = status.nodes().stream().map(ClusterStatus.Node::name)
-                .filter(name -> status.has(name) && !name.equals(without))
+        return new Newcomer(node, membersWithout(without), change.isActive() ? active.draft().bytes() : change.next(),
+                steps);
+    }
+
+    /** This node comes first. */
+    private List<String> membersWithout(String node) {
+        return status.nodes().stream().map(ClusterStatus.Node::name)
+                .filter(name -> status.has(name) && !name.equals(node))
                 .sorted(Comparator.comparing(name -> !name.equals(status.node()))).toList();
-        return new Newcomer(node, members, change.isActive() ? active.draft().bytes() : change.next(), steps);
     }
 
     /** A node that may still run services must neither leave cluster.conf nor join without its records. */

@@ -1,6 +1,8 @@
 package org.quorate.tools.admin.setup;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.api.dlm.DlmProtocol;
@@ -22,11 +24,14 @@ final class ClusterPorts {
                 CcsProtocol.PORT + "/tcp");
     }
 
-    /** All ports. The kernel's authenticates nobody, so it comes once for each sender, as {@code 21065/tcp@node1}. */
+    /** Those that are open to every sender. */
     static List<String> toOpen(ClusterConfig config) {
-        var kernel = config.nodeNames().stream().filter(_ -> KernelLocking.of(config).wanted())
-                .map(node -> NodeShell.quoted(KernelLocking.PORT + "/tcp@" + node)).sorted().toList();
-        return Stream.of(needed(config), List.of(CcsProtocol.DISCOVERY_PORT + "/udp"), kernel).flatMap(List::stream)
-                .toList();
+        return Stream.concat(needed(config).stream(), Stream.of(CcsProtocol.DISCOVERY_PORT + "/udp")).toList();
+    }
+
+    /** The kernel's port authenticates nobody, so it comes once for each sender, as {@code 21065/tcp@node1}. */
+    static String ofKernel(Collection<String> senders) {
+        return senders.stream().map(node -> NodeShell.quoted(KernelLocking.PORT + "/tcp@" + node)).sorted()
+                .collect(Collectors.joining(" "));
     }
 }

@@ -44,7 +44,7 @@ public final class FirewallCommand implements Callable<Integer> {
         try {
             for (String node : nodes.isEmpty() && arbiter.isEmpty() ? List.of("localhost") : nodes) {
                 ClusterPlan.requireHostName(node);
-                ports.put(node, String.join(" ", ClusterPorts.toOpen(configuration())) + PROTOCOLS);
+                ports.put(node, clusterPorts() + PROTOCOLS);
             }
             arbiter.map(SetupCommand::address).ifPresent(one -> ports.putIfAbsent(one.host(), one.port() + "/tcp"));
         } catch (IllegalArgumentException wrong) {
@@ -68,14 +68,18 @@ public final class FirewallCommand implements Callable<Integer> {
     }
 
     /** This machine's cluster.conf may change the ports. Without one, they are those of any new cluster. */
-    private static ClusterConfig configuration() throws IOException {
+    private static String clusterPorts() throws IOException {
         var file = Paths.ofSystem().clusterConf();
-        return (Files.isReadable(file) ? ClusterConfig.read(file).toStart() : ClusterConfig.read(
+        boolean exists = Files.isReadable(file);
+        var config = (exists ? ClusterConfig.read(file).toStart() : ClusterConfig.read(
                 new ClusterPlan("new", List.of("node"), Optional.empty(), false, Optional.empty())
                         .configuration(FencePlan.NONE))).orRefuse(file.toString());
+        // Also without GFS2: the change that adds it would fail at a closed port.
+        return String.join(" ", ClusterPorts.toOpen(config)) + " "
+                + ClusterPorts.ofKernel(exists ? config.nodeNames() : List.of());
     }
 
-    private static String script() throws IOException {
+    static String script() throws IOException {
         try (var resource = FirewallCommand.class.getResourceAsStream("open-firewall.sh")) {
             return new String(resource.readAllBytes(), UTF_8);
         }

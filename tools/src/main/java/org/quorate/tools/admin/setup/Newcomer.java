@@ -57,6 +57,7 @@ public record Newcomer(String node, List<String> members, byte[] configuration, 
     /** Gives it the files, and starts it now and at boot. The members must have the configuration already. */
     public void admit() throws IOException {
         new NodeFiles(steps, inspect()).writeAll(configuration);
+        new KernelPortRules(config(), members, steps).admit(node);
         new NodeDaemons(steps).start(List.of(node), List.of(members.getFirst(), node), true);
     }
 

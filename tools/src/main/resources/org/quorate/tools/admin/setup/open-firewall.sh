@@ -1,6 +1,9 @@
 # shellcheck shell=sh
 # Opens this machine's firewall, now and at boot, and says in one line what it did. Each argument is a port such as
 # 5405/udp, a port for one sender such as 21065/tcp@node1, or a protocol such as igmp.
+#
+# After --admit or --dismiss, all arguments are one port for single senders, whose rules are added or removed. That
+# happens only if the firewall has rules for single senders of that port already.
 set -eu
 
 # split PORT: sets number, protocol and sender.
@@ -21,10 +24,10 @@ resolve() {
 # Every active zone, because the cluster's links may be in any. A reload would drop other rules that are not saved.
 open_firewalld() {
     zones=$({ firewall-cmd --get-default-zone; firewall-cmd --get-active-zones; } | grep -o '^[^ ]*' | sort -u)
-    ports=$(printf -- '--add-port=%s\n' "$@" | grep / | grep -v @)
+    ports=$(printf -- '--add-port=%s\n' "$@" | grep / | grep -v @ || :)
     protocols=$(printf -- '--add-protocol=%s\n' "$@" | grep -v / || :)
     for zone in $zones; do
-        for options in "$ports" ${protocols:+"$protocols"}; do
+        for options in ${ports:+"$ports"} ${protocols:+"$protocols"}; do
             firewall-cmd --permanent --zone="$zone" $options > /dev/null
             firewall-cmd --zone="$zone" $options > /dev/null
         done
@@ -32,22 +35,22 @@ open_firewalld() {
             case $what in *@*:*) family=ipv6 ;; *@*) family=ipv4 ;; *) continue ;; esac
             split "$what"
             rule="rule family=$family source address=$sender port port=$number protocol=$protocol accept"
-            firewall-cmd --permanent --zone="$zone" --add-rich-rule="$rule" > /dev/null
-            firewall-cmd --zone="$zone" --add-rich-rule="$rule" > /dev/null
+            firewall-cmd --permanent --zone="$zone" "--$verb-rich-rule=$rule" > /dev/null
+            firewall-cmd --zone="$zone" "--$verb-rich-rule=$rule" > /dev/null
         done
     done
-    echo "opened in firewalld's zones $(echo "$zones" | paste -s -d ' ')"
+    echo "$result in firewalld's zones $(echo "$zones" | paste -s -d ' ')"
 }
 
 open_ufw() {
     for port; do
         split "$port"
         case $port in
-            *@*) ufw allow from "$sender" to any port "$number" proto "$protocol" > /dev/null ;;
+            *@*) ufw ${deleting:+delete} allow from "$sender" to any port "$number" proto "$protocol" > /dev/null ;;
             */*) ufw allow "$port" > /dev/null ;;
         esac
     done
-    echo 'opened in ufw'
+    echo "$result in ufw"
 }
 
 # input_chains: prints FAMILY TABLE CHAIN for each chain that filters what arrives.
@@ -66,12 +69,12 @@ open_nftables() {
         nft_rules "$chain" "$@" | { echo 'flush ruleset'; awk 1 $saved -; } 2> /dev/null |
             nft -c -f - 2> /dev/null || continue
         opened=yes
-        nft_rules "$chain" "$@" | while read -r rule; do add_nft_rule "$chain" "$rule"; done
+        nft_rules "$chain" "$@" | while read -r rule; do "${verb}_nft_rule" "$chain" "$rule"; done
     done <<END
 $(input_chains)
 END
     [ $opened = yes ] || { echo "its rules do not come from $saved; open $* by hand" >&2; exit 1; }
-    echo "opened in nftables and in $saved"
+    echo "$result in nftables and in $saved"
 }
 
 # nft_rules CHAIN WHAT...
@@ -104,23 +107,62 @@ add_nft_rule() {
     mark=${2##* comment }
     nft "list chain $1" | grep -qF "$mark" || nft "$2"
     ! saved_rules "$1" | grep -qF "$mark" || return 0
+    { awk 1 $saved; echo "$2"; } | save
+}
+
+# remove_nft_rule CHAIN RULE
+remove_nft_rule() {
+    mark=${2##* comment }
+    for handle in $(nft -a "list chain $1" | grep -F "$mark" | sed 's/.* handle //'); do
+        nft "delete rule $1 handle $handle"
+    done
+    # A line with braces has more than the rule.
+    ! grep -qF "$mark" $saved || awk -v mark="$mark" '!index($0, mark) || /[{}]/' $saved | save
+}
+
+# save: replaces the saved rules by its input.
+save() {
     file=$(readlink -f $saved)
     cp -a "$file" "$file.quorate"
-    { awk 1 "$file"; echo "$2"; } > "$file.quorate"
+    cat > "$file.quorate"
     sync "$file.quorate"
     mv "$file.quorate" "$file"
     sync "${file%/*}"
 }
 
+# has_senders PORT: whether the firewall admits single senders to it.
+has_senders() {
+    split "$1"
+    case $firewall in
+        firewalld) firewall-cmd --list-rich-rules | grep -q "source address=.* port=\"$number\"" ;;
+        ufw) ufw status | grep -q "^$number/$protocol  *ALLOW  *[0-9a-f]" ;;
+        nftables) nft list ruleset | grep -qF "\"quorate $number/$protocol@" ;;
+        none) return 1 ;;
+    esac
+}
+
+open_none() {
+    echo 'none of firewalld, ufw and nftables filters its input'
+}
+
 [ "$(id -u)" = 0 ] || { echo 'only root may change the firewall; run the command with sudo' >&2; exit 1; }
+if firewall-cmd --state > /dev/null 2>&1; then
+    firewall=firewalld
+elif ufw status 2> /dev/null | grep -qx 'Status: active'; then
+    firewall=ufw
+elif [ -n "$(input_chains)" ]; then
+    firewall=nftables
+else
+    firewall=none
+fi
+verb=add result=opened deleting=''
+case $1 in
+    --admit | --dismiss)
+        [ "$1" = --admit ] || verb=remove result=closed deleting=yes
+        shift
+        has_senders "$1" || exit 0
+        ;;
+esac
 resolved=$(resolve "$@")
 set -- $resolved
-if firewall-cmd --state > /dev/null 2>&1; then
-    open_firewalld "$@"
-elif ufw status 2> /dev/null | grep -qx 'Status: active'; then
-    open_ufw "$@"
-elif [ -n "$(input_chains)" ]; then
-    open_nftables "$@"
-else
-    echo 'none of firewalld, ufw and nftables filters its input'
-fi
+"open_$firewall" "$@"
