@@ -46,8 +46,12 @@ function describe(words: string[]) {
 
 export const describeCommand = (words: string[]) => `${describe(words).label ?? words[0]} ${describe(words).subject}`;
 
-const send = <T,>(route: string, command: string[], force = false) =>
-  api<T>('POST', inCluster(`/${describe(command).group}-${route}`), { command, force });
+const send = <T,>(route: string, command: string[], answer = {}) =>
+  api<T>('POST', inCluster(`/${describe(command).group}-${route}`), { command, ...answer });
+
+/** The fields that override the objections of this report, and no others. A node of 0.6.0 knows only force. */
+export const answerTo = ({ needsForce, needsOptions }: CommandReport) =>
+  needsOptions.length ? { consent: needsOptions } : { force: needsForce.length > 0 };
 
 /** The nodes of these commands each take their own part, so that they need no ssh between them. */
 const isJoint = (command: string[]) => command[0] === 'start' || command.includes('--all');
@@ -177,12 +181,13 @@ function CommandDialog(order: Order) {
   async function run({ force }: Attributes) {
     for (const [at, command] of commands.entries()) {
       if (cancelled.current) return;
+      const answer = force && report && at === 0 ? answerTo(report) : {};
       try {
         if (isJoint(command)) {
-          await api('POST', inCluster('/cluster-commands'), { command, force: !!force && at === 0 });
+          await api('POST', inCluster('/cluster-commands'), { command, ...answer });
           continue;
         }
-        const task = await send<Task>('commands', command, !!force && at === 0);
+        const task = await send<Task>('commands', command, answer);
         if (order.commands.length > 1) await succeeded(task);
       } catch (failure) {
         setDone(done + at);

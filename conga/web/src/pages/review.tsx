@@ -11,7 +11,7 @@ import { ask, Check, Dialog, Input, SubmitForm } from '../ui/dialog';
 import { Difference, twoColumns } from '../ui/difference';
 import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
 import { Changes } from './changes';
-import { Report } from './command';
+import { answerTo, Report } from './command';
 import { FenceWarnings } from './fencing';
 import { strandedBy, Stranding } from './what-if';
 
@@ -104,7 +104,7 @@ async function preview(revision: string) {
 
 function CommandForm({ revision, report }: { revision: string; report: CommandReport }) {
   async function apply({ comment, force, undo }: Attributes) {
-    const update = { revision, comment, force: !!force, undoOnFailure: !!undo };
+    const update = { revision, comment, ...(force ? answerTo(report) : {}), undoOnFailure: !!undo };
     applying = { revision, report };
     await succeeded(await api<Task>('POST', inCluster('/config-commands'), update));
     await loadDraft();

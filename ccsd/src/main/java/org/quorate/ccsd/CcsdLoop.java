@@ -49,6 +49,7 @@ import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.Logs;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.store.EventRecorder;
+import org.quorate.health.read.LinkRemoval;
 import org.quorate.health.read.PausedNodes;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
@@ -131,7 +132,8 @@ final class CcsdLoop implements Closeable {
         this.loop = new CoreLoop<>("ccsd", this::decide, this::carryOut, Clock.MONOTONIC);
         this.cman = new CmanLink(paths, () -> active.document().config().nodes().size(), loop::tell, loop::runNext);
         this.programs = new LocalRequests(this, name, store, history, peers, new RingInUse(paths),
-                new NextQuorum(paths), List.of(new LinkRemoval(paths), new PausedNodes(paths, "ccsd")::dangers));
+                new NextQuorum(paths),
+                List.of(new LinkRemoval(paths, "ccsd")::dangers, new PausedNodes(paths, "ccsd")::dangers));
         this.keys = new NodeKeys(paths);
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);

@@ -15,15 +15,29 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param pauses   those that begin or end
  * @param fails    whether one of the orders would fail; a remark says why
  * @param postponed the changes of the draft that wait for the end of a pause
- * @param risks    the findings of probes and agents that stand against it, as sentences
+ * @param hazards  the findings of probes and agents that stand against it
  * @param losses   those of the databases that get another primary
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks,
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<Hazard> hazards,
         List<SwitchoverLoss> losses) {
-    /** A node of release 0.5.0 sends no losses. */
+    /** A node of release 0.5.0 sends no losses, and one of 0.6.0 no hazards. */
     public Preview {
+        hazards = hazards == null ? List.of() : hazards;
         losses = losses == null ? List.of() : losses;
+    }
+
+    /** A finding that stands against a plan, with its sentence. */
+    public record Hazard(Kind kind, String text) {
+        /** The kinds of finding. */
+        public enum Kind {
+            /** A new resource is active where the cluster would not have started it, or its probe has failed. */
+            STRAY_COPY,
+            /** The agent of an instance has found that a switchover would break something. */
+            UNREADY_INSTANCE,
+            /** A paused service would run on without one that it needs. */
+            PAUSED_DEPENDENT
+        }
     }
 
     /**

@@ -24,19 +24,22 @@ public record SwitchoverLoss(ServiceName service, List<String> slots, List<Strin
         return Stream.of(ofSlots(slots), ofUncopied(uncopied), ofTables(tables)).flatMap(some -> some);
     }
 
-    /** The sentences for what needs no {@code --force}. */
+    /** The sentences for what cluster.conf accepts. */
     public Stream<String> notes(List<AcceptedWarning> accepted) {
         return Stream.of(ofSlots(among(SLOT, slots, accepted, true)), ofUncopied(among(SLOT, uncopied, accepted, true)),
                         ofTables(among(TABLE, tables, accepted, true))).flatMap(some -> some)
                 .map(line -> line + ", as cluster.conf accepts");
     }
 
-    /** The sentences for the rest, with the other ways. */
-    public Stream<String> risks(List<AcceptedWarning> accepted) {
-        return Stream.of(ofSlots(among(SLOT, slots, accepted, false)).map(line -> line + otherWays(SLOT)),
-                ofUncopied(among(SLOT, uncopied, accepted, false)),
-                ofTables(among(TABLE, tables, accepted, false)).map(line -> line + otherWays(TABLE)))
-                .flatMap(some -> some);
+    /** The sentences for the other slots, with the other ways. */
+    public Stream<String> slotRisks(List<AcceptedWarning> accepted) {
+        return Stream.concat(ofSlots(among(SLOT, slots, accepted, false)).map(line -> line + otherWays(SLOT)),
+                ofUncopied(among(SLOT, uncopied, accepted, false)));
+    }
+
+    /** The same for the other tables. */
+    public Stream<String> tableRisks(List<AcceptedWarning> accepted) {
+        return ofTables(among(TABLE, tables, accepted, false)).map(line -> line + otherWays(TABLE));
     }
 
     private String otherWays(ProblemKind kind) {

@@ -111,7 +111,7 @@ public final class Predictor {
         try {
             var effect = provided(ServiceModel.class).effect(origin, orders.toList(), Paths.ofSystem());
             return new Preview(votes, effect.services(), effect.remarks(), effect.unknown(), effect.pauses(),
-                    effect.fails(), effect.postponed(), effect.risks(), effect.losses());
+                    effect.fails(), effect.postponed(), effect.hazards(), effect.losses());
         } catch (IOException unreadable) {
             return new Preview(votes, List.of(), List.of(), unreadable.getMessage());
         }

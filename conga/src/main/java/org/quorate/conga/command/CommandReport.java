@@ -10,8 +10,8 @@ import org.quorate.conga.http.Json;
 
 /** The object that a changing command of {@code quorate} prints with {@code --json}; see quorate(8). */
 public record CommandReport(String result, String message, List<String> notes, List<Service> services,
-        List<String> needsForce, List<String> undo) {
-    /** The result of a change that needs {@code --force}. */
+        List<String> needsForce, List<String> needsOptions, List<String> undo) {
+    /** The result of a change with an objection. */
     public static final String REFUSED = "refused";
     private static final String FAILED = "failed";
 
@@ -23,7 +23,7 @@ public record CommandReport(String result, String message, List<String> notes, L
         try {
             return Json.read(Files.readAllBytes(output), CommandReport.class);
         } catch (IOException none) {
-            return new CommandReport(FAILED, otherwise, List.of(), List.of(), List.of(), List.of());
+            return new CommandReport(FAILED, otherwise, List.of(), List.of(), List.of(), List.of(), List.of());
         }
     }
 
@@ -39,6 +39,6 @@ public record CommandReport(String result, String message, List<String> notes, L
         UnaryOperator<List<String>> each = lines -> lines.stream().map(filter).toList();
         return new CommandReport(result, filter.apply(message), each.apply(notes), services.stream()
                 .map(one -> new Service(one.name(), one.interrupted(), one.stranded(), each.apply(one.lines())))
-                .toList(), each.apply(needsForce), undo);
+                .toList(), each.apply(needsForce), needsOptions, undo);
     }
 }

@@ -1,7 +1,9 @@
 package org.quorate.conga.command;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Permission;
@@ -10,18 +12,29 @@ import org.quorate.conga.security.Permission;
  * A call of {@code quorate} that has the form of a {@link Verb}.
  *
  * @param command the words after {@code quorate}
+ * @param consent the options that answer single objections; not sent if empty, since a ricci of 0.6.0 would refuse them
  */
-public record QuorateCall(List<String> command, boolean force, boolean undoOnFailure) {
+public record QuorateCall(List<String> command, boolean force, boolean undoOnFailure,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> consent) {
     public QuorateCall {
         command = List.copyOf(command);
         Verb.of(command);
+        consent = List.copyOf(consent);
+        ApiException.require(consent.stream().map(word -> word + "\n").collect(Collectors.joining()),
+                "(--yes\n)?(--override\n[a-z][a-z,-]{0,999}\n)?", "consent takes the needsOptions of a preview");
+    }
+
+    /** A call that answers no single objection. */
+    public QuorateCall(List<String> command, boolean force, boolean undoOnFailure) {
+        this(command, force, undoOnFailure, List.of());
     }
 
     /** The call that applies the file on its standard input, unless another version is active by then. */
-    public static QuorateCall apply(int base, String comment, boolean force, boolean undoOnFailure) {
+    public static QuorateCall apply(int base, String comment, boolean force, boolean undoOnFailure,
+            List<String> consent) {
         ApiException.require(comment, "\\P{Cntrl}{0,300}", "the comment must be one short line");
         return new QuorateCall(List.of("config", "apply", "-", "--if-version", Integer.toString(base),
-                "--comment=" + (comment.isBlank() ? "update" : comment)), force, undoOnFailure);
+                "--comment=" + (comment.isBlank() ? "update" : comment)), force, undoOnFailure, consent);
     }
 
     /** Returns this call if the permission covers it. */
@@ -60,6 +73,7 @@ public record QuorateCall(List<String> command, boolean force, boolean undoOnFai
     public List<String> arguments(String... options) {
         var all = new ArrayList<>(List.of("quorate"));
         all.addAll(command);
+        all.addAll(consent);
         if (force) {
             all.add("--force");
         }

@@ -17,7 +17,8 @@ record ClassicAction(QuorateCall call, NodeStatus status) {
     CommandReport preview() {
         String risk = OwnPart.phasesOf(call.verb()) > 0 && call.nodes().size() != 1
                 ? "ricci is too old to predict this, so it runs without a prediction" : risk();
-        return new CommandReport(CommandReport.REFUSED, risk, List.of(), List.of(), List.of(risk), List.of());
+        return new CommandReport(CommandReport.REFUSED, risk, List.of(), List.of(), List.of(risk), List.of(),
+                List.of());
     }
 
     /** The action, if the user has accepted that nothing checks it. */

@@ -24,7 +24,8 @@ final class CommandApi {
     private final Clusters clusters;
     private final DraftApi drafts;
 
-    private record Update(String revision, String comment, boolean force, boolean undoOnFailure) {}
+    private record Update(String revision, String comment, boolean force, boolean undoOnFailure,
+            List<String> consent) {}
 
     CommandApi(Router<Permission> router, Clusters clusters, DraftApi drafts) {
         this.clusters = clusters;
@@ -57,7 +58,7 @@ final class CommandApi {
 
     private CommandOrder order(Exchange call, Update update, DraftApi.Reviewed draft) {
         var wanted = QuorateCall.apply(draft.base().version(), update.comment(), update.force(),
-                update.undoOnFailure());
+                update.undoOnFailure(), update.consent());
         call.describe(wanted.line());
         if (!clusters.of(call).state().status().member()) {
             throw new ApiException(409, ClassicAction.NO_COMMAND, "the cluster is stopped; use draft/apply");

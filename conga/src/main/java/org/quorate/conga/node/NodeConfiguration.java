@@ -19,6 +19,7 @@ import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
+import org.quorate.health.read.LinkRemoval;
 import org.quorate.health.read.PausedNodes;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
@@ -175,6 +176,7 @@ public final class NodeConfiguration {
             notices.addAll(services.notices());
             var dangers = new ArrayList<>(change.dangers());
             dangers.addAll(new PausedNodes(paths, "ricci").dangers(now, change.next()));
+            dangers.addAll(new LinkRemoval(paths, "ricci").dangers(now, change.next()));
             return new Impact(refusals, dangers, notices, services.services());
         } catch (RefusedException refused) {
             return new Impact(List.of(refused.refused().line()), List.of(), List.of(), List.of());

@@ -1,5 +1,6 @@
 package org.quorate.conga.luci;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.http.ApiException;
+import org.quorate.conga.http.Json;
 import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
@@ -76,6 +78,21 @@ class CommandApiTest {
         assertThat(console.admin.get("/audit").ok().at("/entries/0").toString())
                 .contains("quorate service restart web script:my $job --force, task");
         assertThat(console.node.at("var/lib/ricci/tasks")).isDirectoryNotContaining("glob:**.{in,report,out}");
+    }
+
+    @Test
+    void passesOnTheConsentToSingleObjectionsAndNoOtherOption() throws Exception {
+        var command = List.of("service", "stop", "web");
+        var call = new QuorateCall(command, false, false, List.of("--yes", "--override", "service-down,margin"));
+
+        assertThat(finished("service-commands", call).get("output").asString())
+                .startsWith("ann service,stop,web,--yes,--override,service-down,margin,--json");
+        for (var words : List.of(List.of("--stopped"), List.of("--override", "--force"), List.of("--override"))) {
+            assertThat(console.admin.call("POST", CLUSTER + "service-commands",
+                    Map.of("command", command, "consent", words)).status()).isEqualTo(400);
+        }
+        assertThat(new String(Json.bytes(call("pause", true)), UTF_8)).as("for a ricci of 0.6.0")
+                .doesNotContain("consent");
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.whatif.Plan;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.Preview.Hazard;
 import org.quorate.whatif.Supervision;
 import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.Sighting;
@@ -48,7 +49,7 @@ public final class ChangePreview {
     private final SequencedSet<String> remarks = new LinkedHashSet<>();
     private final SequencedSet<Supervision> pauses = new LinkedHashSet<>();
     private final SequencedSet<Preview.Postponed> postponed = new LinkedHashSet<>();
-    private final SequencedSet<String> risks = new LinkedHashSet<>();
+    private final SequencedSet<Hazard> hazards = new LinkedHashSet<>();
     private final SwitchoverLosses losses;
     private boolean fails;
     /** How the start of a rehearsal has differed from the real records. */
@@ -110,17 +111,17 @@ public final class ChangePreview {
         if (preview.falseStart.isPresent()) {
             return Preview.unknown(preview.falseStart.get() + "; try again when the cluster has settled");
         }
-        preview.risks.addAll(RiskySwitchovers.in(runs, running, state));
+        preview.hazards.addAll(RiskySwitchovers.in(runs, running, state));
         var paused = new PausedDependents(runs, preview.next);
         preview.remarks.addAll(paused.remarks());
-        preview.risks.addAll(paused.risks());
+        preview.hazards.addAll(paused.hazards());
         preview.remarks.addAll(preview.losses.remarks());
         var all = new LinkedHashSet<>(running.declared());
         all.addAll(preview.next.declared());
         return new Preview(List.of(), Stream.concat(all.stream().map(service -> worst(service, runs)),
                 runs.getFirst().ofAbandoned(preview.state)).toList(), List.copyOf(preview.remarks), "",
                 List.copyOf(preview.pauses), preview.fails, List.copyOf(preview.postponed),
-                List.copyOf(preview.risks), preview.losses.all());
+                List.copyOf(preview.hazards), preview.losses.all());
     }
 
     /** The effect of an update on a cluster that has started with the old configuration, and enabled all services. */
@@ -198,9 +199,13 @@ public final class ChangePreview {
                     String node = next.nameOf(seen.node());
                     boolean blocks = SightingRules.objects(seen) && !idle.contains(seen.service())
                             && !cluster.isHandsOff(seen.node());
-                    (blocks ? risks : remarks).add(seen.words(node) + (blocks ? "; first "
-                            + (seen.kind().isStray() ? seen.remedy() : "repair it there") + ". If that is"
-                            + " wrong, give it " + ProbeExemption.setting(node) + ", at the risk of two copies" : ""));
+                    if (blocks) {
+                        hazards.add(new Hazard(Hazard.Kind.STRAY_COPY, seen.words(node) + "; first "
+                                + (seen.kind().isStray() ? seen.remedy() : "repair it there") + ". If that is"
+                                + " wrong, give it " + ProbeExemption.setting(node) + ", at the risk of two copies"));
+                    } else {
+                        remarks.add(seen.words(node));
+                    }
                 });
     }
 

@@ -81,7 +81,7 @@ public record NodePreview(ServiceConfiguration running, ManagerSnapshot state, O
         return new Preview(List.of(votes), running.declared().stream()
                 .map(service -> ChangePreview.worst(service, runs)).toList(), List.copyOf(remarks), "",
                 List.of(), false, List.of(),
-                Stream.concat(RiskySwitchovers.in(runs, running, state).stream(), paused.risks().stream()).toList(),
+                Stream.concat(RiskySwitchovers.in(runs, running, state).stream(), paused.hazards().stream()).toList(),
                 losses.all());
     }
 

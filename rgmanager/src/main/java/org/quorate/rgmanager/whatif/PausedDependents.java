@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.whatif.Preview.Hazard;
 import org.quorate.wording.Phrase;
 
 /**
@@ -25,8 +26,8 @@ final class PausedDependents {
     }
 
     /** A sentence for each need that is not met afterwards. */
-    List<String> risks() {
-        return List.copyOf(risks);
+    List<Hazard> hazards() {
+        return risks.stream().map(text -> new Hazard(Hazard.Kind.PAUSED_DEPENDENT, text)).toList();
     }
 
     /** A soft dependency matters only for a start. */

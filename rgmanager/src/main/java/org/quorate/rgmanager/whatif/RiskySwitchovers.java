@@ -5,13 +5,14 @@ import java.util.List;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
+import org.quorate.whatif.Preview.Hazard;
 
 /** The rehearsed switchovers from or to an instance whose agent has found that one would break something. */
 final class RiskySwitchovers {
     private RiskySwitchovers() {}
 
     /** A sentence for each such instance. */
-    static List<String> in(List<RehearsedChanges> runs, ServiceConfiguration running, ManagerSnapshot state) {
+    static List<Hazard> in(List<RehearsedChanges> runs, ServiceConfiguration running, ManagerSnapshot state) {
         var lines = new LinkedHashSet<String>();
         for (var service : running.replicated().all()) {
             var names = running.replicated().promoted(service).stream().map(AttributeNames::findings).toList();
@@ -22,6 +23,6 @@ final class RiskySwitchovers {
                     .filter(involved::contains).forEach(node -> lines.add("the instance of " + service + " on " + node
                             + " is not ready for a switchover ('quorate status' says why)"));
         }
-        return List.copyOf(lines);
+        return lines.stream().map(text -> new Hazard(Hazard.Kind.UNREADY_INSTANCE, text)).toList();
     }
 }

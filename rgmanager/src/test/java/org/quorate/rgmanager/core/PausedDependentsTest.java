@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.whatif.Plan;
+import org.quorate.whatif.Preview.Hazard;
 
 /** The previews of orders to db while web is paused. All run on n1, and app depends on db. */
 class PausedDependentsTest extends OrderCases {
@@ -42,7 +43,8 @@ class PausedDependentsTest extends OrderCases {
         var preview = cluster.preview(Optional.empty(), List.of(new Plan.Step(order, "service:db", node)), Map.of());
 
         assertNamesWeb(preview.remarks(), remark);
-        assertNamesWeb(preview.risks(), risk);
+        assertNamesWeb(preview.hazards().stream().filter(one -> one.kind() == Hazard.Kind.PAUSED_DEPENDENT)
+                .map(Hazard::text).toList(), risk);
     }
 
     private static void assertNamesWeb(List<String> lines, String words) {

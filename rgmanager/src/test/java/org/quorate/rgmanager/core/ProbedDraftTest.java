@@ -12,6 +12,7 @@ import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.Preview.Hazard;
 import org.quorate.wire.internal.DraftProbe;
 
 /** Previews of drafts whose new resources the members have probed. The service a runs on n1, and b is new. */
@@ -52,7 +53,8 @@ class ProbedDraftTest {
         var preview = preview(started(), OLD + NEW.formatted(autostart), "service:b", probes);
 
         assertThat(preview.services().getLast().why()).contains(words);
-        assertThat(preview.risks()).hasSize(obstacle == null ? 0 : 1).allMatch(line -> line.contains(obstacle));
+        assertThat(preview.hazards()).hasSize(obstacle == null ? 0 : 1)
+                .allMatch(one -> one.kind() == Hazard.Kind.STRAY_COPY && one.text().contains(obstacle));
     }
 
     @ParameterizedTest
@@ -60,7 +62,7 @@ class ProbedDraftTest {
     void aNewDiskOfARunningServiceMayBeMountedOnlyOnItsNode(String node, int obstacles) {
         var preview = preview(started(), OLD.replace("<script", DISK + "<script"), "service:a", node + " fs:disk 0");
 
-        assertThat(preview.risks()).hasSize(obstacles);
+        assertThat(preview.hazards()).hasSize(obstacles);
     }
 
     @Test
@@ -81,7 +83,7 @@ class ProbedDraftTest {
                 new DraftProbe("n1", "service:b/fs:disk", AgentExit.NOT_RUNNING, "uuid=shared"),
                 new DraftProbe("n3", "service:b/fs:disk", AgentExit.MISPLACED, identity)));
 
-        assertThat(preview.risks()).hasSize(obstacles).allMatch(line -> line.contains("__no_probe_on=\"n3\""));
+        assertThat(preview.hazards()).hasSize(obstacles).allMatch(one -> one.text().contains("__no_probe_on=\"n3\""));
         assertThat(preview.services().getLast().why()).contains(obstacles == 0 ? "it starts" : "it stays down");
     }
 
@@ -89,7 +91,8 @@ class ProbedDraftTest {
     void aDiskThatIsInUseMayBeOnlyOpenAndHasNoTimeOfDiscovery() {
         var preview = preview(started(), OLD + NEW.formatted(1), "service:b", "n3 fs:disk " + AgentExit.MISPLACED);
 
-        assertThat(preview.risks()).singleElement().asString().contains("or end the program that has its disk open");
+        assertThat(preview.hazards()).singleElement().asString()
+                .contains("or end the program that has its disk open");
         assertThat(preview.services().getLast().why()).contains("or end the program").doesNotContain("found at");
     }
 

@@ -42,7 +42,7 @@ final class DryRun {
         effect.notices().forEach(out::println);
         effect.services().forEach(out::println);
         var dangers = effect.dangers();
-        dangers.forEach(danger -> out.println("Refused without --force: " + danger));
+        dangers.forEach(danger -> out.println("Refused without --force: " + danger.text()));
         out.println("Nothing was changed.");
         return dangers.isEmpty() && result.verdicts().stream().allMatch(one -> one.refusal().isEmpty()) ? 0 : 1;
     }

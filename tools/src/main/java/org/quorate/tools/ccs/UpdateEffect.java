@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.api.ccs.change.ClusterChange;
+import org.quorate.api.ccs.change.Danger;
 import org.quorate.config.NodeConfig;
+import org.quorate.health.read.LinkRemoval;
 import org.quorate.health.read.PausedNodes;
 import org.quorate.system.Paths;
 import org.quorate.tools.service.EffectText;
@@ -19,9 +21,9 @@ import org.quorate.wording.Wording;
  * The predicted effect of a new cluster.conf on the running cluster.
  *
  * @param change empty where no cmand answers, or a file cannot be read
- * @param pauses the dangers to the services of paused nodes
+ * @param others the dangers to paused nodes and to links, which the change alone does not show
  */
-public record UpdateEffect(Optional<ClusterChange> change, Preview preview, List<String> pauses) {
+public record UpdateEffect(Optional<ClusterChange> change, Preview preview, List<Danger> others) {
     /** For a dry run. */
     public static UpdateEffect of(Paths paths, byte[] current, byte[] next) {
         return of(paths, current, Plan.update(next), Wording.RHCS);
@@ -53,7 +55,14 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview, List
         var preview = change.map(ask).orElse(Preview.unknown("rgmanager does not answer on this node"));
         return new UpdateEffect(change.map(one ->
                 new ClusterChange(one.epoch(), one.now(), one.next(), preview.votes().stream().findFirst())), preview,
-                change.map(one -> new PausedNodes(paths, "ccs_tool").dangers(one.now(), one.next())).orElse(List.of()));
+                change.map(one -> otherDangers(paths, one)).orElse(List.of()));
+    }
+
+    private static List<Danger> otherDangers(Paths paths, ClusterChange change) {
+        var pauses = new PausedNodes(paths, "ccs_tool").dangers(change.now(), change.next());
+        var links = new LinkRemoval(paths, "ccs_tool").dangers(change.now(), change.next());
+        return Stream.concat(pauses.stream().map(Danger.Kind.PAUSED_NODE::of),
+                links.stream().map(Danger.Kind.LAST_LINK::of)).toList();
     }
 
     /** As {@link ClusterChange#notices}. */
@@ -61,9 +70,9 @@ public record UpdateEffect(Optional<ClusterChange> change, Preview preview, List
         return change.map(ClusterChange::notices).orElse(List.of());
     }
 
-    /** As {@link ClusterChange#dangers}, with those to paused nodes. */
-    public List<String> dangers() {
-        return Stream.concat(change.stream().flatMap(one -> one.dangers().stream()), pauses.stream()).toList();
+    /** As {@link ClusterChange#dangers}, with the others. */
+    public List<Danger> dangers() {
+        return Stream.concat(change.stream().flatMap(one -> one.dangersWithKinds().stream()), others.stream()).toList();
     }
 
     /** The lines of a dry run about the services. */

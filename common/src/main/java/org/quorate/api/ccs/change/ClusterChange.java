@@ -3,6 +3,8 @@ package org.quorate.api.ccs.change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.api.ccs.change.Danger.Kind;
 import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.Member;
 import org.quorate.api.cman.NodeId;
@@ -50,40 +52,49 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
 
     /** Why it must not come into force unless somebody insists, a line each. */
     public List<String> dangers() {
-        var dangers = new ArrayList<String>();
+        return dangersWithKinds().stream().map(Danger::text).toList();
+    }
+
+    /** The same, each with its kind. */
+    public List<Danger> dangersWithKinds() {
+        var dangers = new ArrayList<Danger>();
         epoch.members().forEach(member -> identity(member.id(), member.name().name(), "is a member",
-                "stop cman there first ('cman_tool leave remove' does it)").ifPresent(dangers::add));
+                "stop cman there first ('cman_tool leave remove' does it)").map(Kind.MEMBER::of)
+                .ifPresent(dangers::add));
         epoch.victims().forEach(victim -> {
             var name = victim.name().name();
             identity(victim.id(), name, "failed and is not fenced yet", "wait for its fencing (fence_tool ls); only if "
-                    + "that fails, make sure that it is off and run fence_ack_manual " + name).ifPresent(dangers::add);
+                    + "that fails, make sure that it is off and run fence_ack_manual " + name).map(Kind.VICTIM::of)
+                    .ifPresent(dangers::add);
             boolean had = now.node(name).filter(node -> node.hasMethod()).isPresent();
             if (had && next.node(name).filter(node -> !node.hasMethod()).isPresent()) {
-                dangers.add(name + " failed and is not fenced yet, and has no fence method in this file; wait for its "
-                        + "fencing");
+                dangers.add(Kind.VICTIM.of(name + " failed and is not fenced yet, and has no fence method in this"
+                        + " file; wait for its fencing"));
             }
         });
-        absentPeers().forEach(name -> dangers.add(name + " is absent and could take over by its old two_node file, "
-                + "which this update outdates; let it rejoin first, or force the update if it will never start with "
-                + "that file again"));
+        absentPeers().forEach(name -> dangers.add(Kind.OUTDATED_NODE.of(name + " is absent and could take over by its"
+                + " old two_node file, which this update outdates; let it rejoin first, or force the update if it will"
+                + " never start with that file again")));
         if (addsNodeBehindMajority()) {
-            dangers.add(String.join(", ", absent(now)) + " are absent and could take over by their old cluster.conf,"
-                    + " without fencing the new node; let one of them rejoin first, or force the update if they will"
-                    + " never start with that file again");
+            dangers.add(Kind.OUTDATED_NODE.of(String.join(", ", absent(now)) + " are absent and could take over by"
+                    + " their old cluster.conf, without fencing the new node; let one of them rejoin first, or force"
+                    + " the update if they will never start with that file again"));
         }
-        dangers.addAll(ClusterDeviceChange.dangers(now, next));
-        dangers.addAll(KernelRules.dangers(now, next, !epoch.groupMembers(KernelLocking.GROUP).isEmpty()));
+        Stream.concat(ClusterDeviceChange.dangers(now, next).stream(),
+                        KernelRules.dangers(now, next, !epoch.groupMembers(KernelLocking.GROUP).isEmpty()).stream())
+                .map(Kind.SHARED_MOUNT::of).forEach(dangers::add);
         var absent = absent(next);
         if (removesNeededDisk()) {
-            dangers.add("the members need the quorum disk's votes, and would stop their services without it; "
-                    + (absent.isEmpty() ? "lower its votes" : "start " + String.join(" or ", absent)) + " first");
+            dangers.add(Kind.QUORUM.of("the members need the quorum disk's votes, and would stop their services"
+                    + " without it; " + (absent.isEmpty() ? "lower its votes" : "start " + String.join(" or ", absent))
+                    + " first"));
         } else {
-            quorum().filter(QuorumOutlook::dissolves).ifPresent(quorum -> dangers.add(
+            quorum().filter(QuorumOutlook::dissolves).ifPresent(quorum -> dangers.add(Kind.QUORUM.of(
                     "the members would have no majority of the new votes: " + quorum.presentThen()
                     + " votes present, " + quorum.neededThen() + " needed; " + (absent.isEmpty()
                             ? "check expected_votes and the quorum disk"
                             : "start " + String.join(" or ", absent) + " first")
-                    + ". After a forced update, the old votes stay until the members have that majority"));
+                    + ". After a forced update, the old votes stay until the members have that majority")));
         }
         return List.copyOf(dangers);
     }

@@ -152,7 +152,7 @@ public final class ChangeOptions {
 
     private Undoing undoing(PlannedChange change, Paths paths) {
         if (undoes) {
-            return Undoing.ALWAYS;
+            return new Undoing.Always(status(paths));
         }
         return noUndo || noWait || dryRun || change.undo().isEmpty() ? Undoing.NEVER : status(paths)
                 .<Undoing>map(before -> new Undoing.IfSafe(before, () -> status(paths))).orElse(Undoing.NEVER);

@@ -6,8 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.Touched;
+import org.quorate.cli.ShortList;
+import org.quorate.event.EventText;
 import org.quorate.system.Paths;
+import org.quorate.time.Clock;
+import org.quorate.time.Moment;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
@@ -90,7 +95,8 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
         if (dryRun) {
             return new End(change.changes() ? Result.PREDICTED : Result.UNCHANGED, "Nothing was changed.");
         }
-        var end = carryOut(change, watching.filter(_ -> change.settles()).map(one -> one.apply(effect.touched())));
+        var began = Clock.MONOTONIC.now();
+        var end = carryOut(change, watch(change, watching));
         if (end.result().exitStatus() == 0 || change.undo().isEmpty()) {
             return end;
         } else if (end.wayBack(change).isEmpty()) {
@@ -100,15 +106,20 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
                 end.message() + "; to undo the change, run: " + change.undo().get().command());
         return switch (undoing) {
             case Undoing.Never() -> kept;
-            case Undoing.Always() -> undo(change, end, Consent.ALL, watching);
-            // What is only late may be a long recovery, which a stop would begin anew.
-            case Undoing.IfSafe _ when end.result() != Result.FAILED -> kept;
+            case Undoing.Always _ -> undo(change, end, Consent.ALL, watching, began);
+            // Taking back a start would only disable the service, which ends the cluster's own retries.
+            case Undoing.IfSafe rule when rule.wereDown(effect.touched()) && !change.undo().get().isRollback() -> kept;
             case Undoing.IfSafe rule -> {
-                var obstacle = rule.obstacle(effect.touched());
+                var obstacle = end.result() == Result.FAILED ? rule.obstacle(effect.touched())
+                        : Optional.of("nothing has failed yet, and a stop could cut a recovery short");
                 obstacle.ifPresent(why -> progress.println("Nothing is undone, because " + why + "."));
-                yield obstacle.isPresent() ? kept : undo(change, end, Undoing.IfSafe.CONSENT, watching);
+                yield obstacle.isPresent() ? kept : undo(change, end, Undoing.IfSafe.CONSENT, watching, began);
             }
         };
+    }
+
+    private static Optional<Watch> watch(PlannedChange change, Optional<Function<Touched, Watch>> watching) {
+        return watching.filter(_ -> change.settles()).map(one -> one.apply(change.effect().touched()));
     }
 
     private void print(List<String> lines) {
@@ -157,9 +168,11 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
         return change.goal().look().map(now -> lead + now.words()).orElse("");
     }
 
-    private End undo(PlannedChange change, End failure, Consent given, Optional<Function<Touched, Watch>> watching)
-            throws InterruptedException {
+    private End undo(PlannedChange change, End failure, Consent given, Optional<Function<Touched, Watch>> watching,
+            Moment began) throws InterruptedException {
         var undo = change.undo().orElseThrow();
+        var touched = change.effect().touched();
+        boolean wereDown = undoing.wereDown(touched) && undo.isRollback();
         progress.println("Undoing the change: " + undo.command());
         End end;
         try {
@@ -169,14 +182,31 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
                 return new End(Result.FAILED, failure.message() + "; the change was not undone, because "
                         + harm.getFirst().text() + "; to undo it, run: " + undo.command());
             }
+            // The lines about services would describe them in the middle of their failure.
+            print(back.effect().notes());
+            var watch = watch(back, watching);
             end = new ChangeRun(false, given, Undoing.NEVER, paths, progress, together)
-                    .run(new PlannedChange(back.effect(), back.changes(), back.settles(), back.action())
-                            .aimingAt(back.goal()), watching);
+                    .carryOut(back, watch.filter(_ -> !wereDown));
+            if (wereDown && watch.isPresent()) {
+                // They may well fail again, as they did before the change.
+                watch.get().await();
+            }
         } catch (IOException failed) {
             end = new End(Result.FAILED, failed.getMessage());
         }
-        return end.result().exitStatus() == 0 ? new End(Result.UNDONE, failure.message() + "; the change was undone")
-                : new End(Result.FAILED, failure.message() + "; the undoing has failed too: " + end.message()
-                        + whereabouts(change, "; now "));
+        if (end.result().exitStatus() != 0) {
+            return new End(Result.FAILED, failure.message() + "; the undoing has failed too: " + end.message()
+                    + whereabouts(change, "; now "));
+        }
+        return new End(Result.UNDONE, failure.message() + "; the change was undone"
+                + (wereDown ? "; for a repair in several steps, add --no-undo" : outage(change, began)));
+    }
+
+    /** The restart of a single resource leaves no event, so the only bound is the time of the whole command. */
+    private String outage(PlannedChange change, Moment began) {
+        var services = undoing.ranBefore(Touched.ofServices(change.effect().services().stream()
+                .map(one -> ServiceName.parse(one.name())).toList()));
+        return services.isEmpty() ? "" : ", after an outage of " + ShortList.ofServices(services) + " of up to "
+                + EventText.time(began.until(Clock.MONOTONIC.now()).toMillis());
     }
 }

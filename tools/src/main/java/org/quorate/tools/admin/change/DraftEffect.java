@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.whatif.Plan;
@@ -58,7 +57,7 @@ record DraftEffect(ActiveConfig active, byte[] draft) {
             tested = tested.and(probing.beforeStarts(probed)).and(databases.orElse(Effect.NONE));
             predicted = databases.isEmpty() && seen.isPresent() && seen.equals(found()) ? predicted : predict(plan);
         }
-        var dangers = Key.CLUSTER_HARM.each(predicted.dangers());
+        var dangers = predicted.dangers().stream().map(Objection::of).toList();
         return new Judged(tested.and(new Effect(predicted.notices(), List.of(), dangers))
                 .and(Effect.of(predicted.preview(), active.config())), !predicted.dangers().isEmpty(), faults);
     }

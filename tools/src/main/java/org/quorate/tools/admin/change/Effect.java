@@ -73,7 +73,7 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
                 .filter(service -> !service.lines().isEmpty()).toList(),
                 Stream.concat(Key.ABANDONED.each(abandoning(preview)).stream(),
-                        Key.SERVICE_HARM.each(preview.risks()).stream()).toList(), preview.fails())
+                        preview.hazards().stream().map(Objection::of)).toList(), preview.fails())
                 .and(ofLosses(preview.losses(), config));
     }
 
@@ -81,8 +81,10 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
     static Effect ofLosses(List<SwitchoverLoss> losses, ClusterConfig config) {
         var accepted = AcceptedWarning.inForce(config.root(), System.currentTimeMillis());
         return new Effect(losses.stream().flatMap(loss -> loss.notes(accepted)).distinct().map(note -> NOTE + note)
-                .toList(), List.of(),
-                Key.SWITCHOVER_LOSS.each(losses.stream().flatMap(loss -> loss.risks(accepted)).distinct().toList()));
+                .toList(), List.of(), losses.stream().flatMap(loss -> Stream.concat(
+                        loss.slotRisks(accepted).map(text -> new Objection(Key.SLOT_LOSS, text)),
+                        loss.tableRisks(accepted).map(text -> new Objection(Key.UNLOGGED_TABLES, text))))
+                .distinct().toList());
     }
 
     private static List<String> abandoning(Preview preview) {

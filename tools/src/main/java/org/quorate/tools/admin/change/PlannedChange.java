@@ -50,6 +50,11 @@ public record PlannedChange(Effect effect, boolean changes, boolean settles, Act
      * @param afterFailure whether it works once an agent has failed; nothing starts a service that has failed to stop
      */
     public record Undo(List<String> words, ChangeOptions.Planner planner, boolean afterFailure) {
+        /** Whether it brings an earlier cluster.conf back. */
+        boolean isRollback() {
+            return words.getFirst().equals("config");
+        }
+
         /** As an administrator types it. */
         String command() {
             return "quorate " + words.stream().map(word -> word.matches("[\\w.:@-]+") ? word : NodeShell.quoted(word))

@@ -1,6 +1,7 @@
 package org.quorate.tools.admin.change;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -15,16 +16,15 @@ import org.quorate.tools.admin.change.Objection.Key;
 /** The rule for whether a change that has failed is taken back. */
 sealed interface Undoing {
     Undoing NEVER = new Never();
-    Undoing ALWAYS = new Always();
 
     /** The user has given {@code --no-undo}, or the change is no user's. */
     record Never() implements Undoing {}
 
     /** The user has given {@code --undo-on-failure}, which also covers a change that is late. */
-    record Always() implements Undoing {}
+    record Always(Optional<ClusterStatus> before) implements Undoing {}
 
     /**
-     * The default: a failure is undone where that brings a service back, and can lose no data.
+     * The default: a failure is undone where that can lose no data.
      *
      * @param before the cluster before the change
      * @param after  reads the cluster after the failure; empty if it cannot
@@ -40,18 +40,38 @@ sealed interface Undoing {
             if (now.isEmpty() || !before.servicesKnown()) {
                 return Optional.of("the state of the services is unknown");
             }
-            var named = touched.services().stream().map(ServiceName::text).collect(Collectors.toSet());
-            Predicate<String> concerned = service -> touched.all() || named.contains(service);
-            var replicated = Stream.of(before, now.get()).flatMap(status -> status.instances().stream())
-                    .map(ClusterStatus.Instance::service).filter(concerned).findFirst();
-            if (replicated.isPresent()) {
-                return Optional.of(replicated.get() + " is replicated, and its data may have moved on");
-            }
-            // A repair often takes several changes, and each but the last leaves the service down.
-            var idle = before.services().stream().filter(one -> !before.is(one, ServiceState.STARTED))
-                    .map(ClusterStatus.Service::name).collect(Collectors.toSet());
-            return Optional.of("the service did not run before either")
-                    .filter(_ -> !touched.all() && !named.isEmpty() && idle.containsAll(named));
+            return Stream.of(before, now.get()).flatMap(status -> status.instances().stream())
+                    .map(ClusterStatus.Instance::service).filter(concerned(touched)).findFirst()
+                    .map(service -> service + " is replicated, and its data may have moved on");
         }
+    }
+
+    /** The cluster before the change; empty if that is not known. */
+    default Optional<ClusterStatus> origin() {
+        return switch (this) {
+            case Never() -> Optional.empty();
+            case Always(var before) -> before;
+            case IfSafe rule -> Optional.of(rule.before());
+        };
+    }
+
+    /** Those of these services that ran before the change. */
+    default List<String> ranBefore(Touched touched) {
+        return origin().stream().flatMap(status -> status.services().stream()
+                        .filter(one -> status.is(one, ServiceState.STARTED)))
+                .map(ClusterStatus.Service::name).filter(concerned(touched)).toList();
+    }
+
+    /** Whether all of these services existed before the change, and were down already. */
+    default boolean wereDown(Touched touched) {
+        var known = origin().stream().flatMap(status -> status.services().stream()).map(ClusterStatus.Service::name)
+                .toList();
+        return !touched.all() && !touched.services().isEmpty() && ranBefore(touched).isEmpty()
+                && touched.services().stream().map(ServiceName::text).allMatch(known::contains);
+    }
+
+    private static Predicate<String> concerned(Touched touched) {
+        var named = touched.services().stream().map(ServiceName::text).collect(Collectors.toSet());
+        return service -> touched.all() || named.contains(service);
     }
 }

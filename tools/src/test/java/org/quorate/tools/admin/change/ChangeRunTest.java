@@ -156,7 +156,7 @@ class ChangeRunTest {
         """)
     void aFailedServiceEndsTheRunWithTheWayBack(boolean orderFails, boolean undo, int failing, ChangeRun.Result result,
             String message) throws IOException, InterruptedException {
-        undoing = undo ? Undoing.ALWAYS : Undoing.NEVER;
+        undoing = undo ? new Undoing.Always(Optional.empty()) : Undoing.NEVER;
         failures = failing;
         var change = PlannedChange.of(EFFECTS.get("meant"), _ -> {
             if (orderFails) {
@@ -183,7 +183,7 @@ class ChangeRunTest {
         """)
     void aMoveThatEndsOnAThirdNodeHasFailed(boolean orderFails, boolean undo, boolean homeIsUp, ChangeRun.Result result,
             String message) throws IOException, InterruptedException {
-        undoing = undo ? Undoing.ALWAYS : Undoing.NEVER;
+        undoing = undo ? new Undoing.Always(Optional.empty()) : Undoing.NEVER;
         var change = move(orderFails, new PlannedChange.Whereabouts(false, false, false, "db runs on n3"), homeIsUp);
 
         var end = run(false, false, change);
@@ -194,16 +194,18 @@ class ChangeRunTest {
                 .isEqualTo(result == ChangeRun.Result.UNDONE);
     }
 
-    @ParameterizedTest(name = "{4}")
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # state before | replicated | the way back risks | result | because
-        started        | false      | MISTAKE            | UNDONE | an old slip is no harm
-        started        | true       | MISTAKE            | FAILED | the replicas may have moved on
-        stopped        | false      | MISTAKE            | FAILED | it is a step of a repair
-        started        | false      | DATA_LOSS          | FAILED | the way back would lose data
+        # state before | replicated | way back | it risks  | failures | result | the message has
+        started        | false      | config   | MISTAKE   | 1        | UNDONE | an outage of service:db of up to
+        started        | true       | config   | MISTAKE   | 1        | FAILED | to undo the change, run
+        stopped        | false      | config   | MISTAKE   | 2        | UNDONE | add --no-undo
+        disabled       | false      | service  | MISTAKE   | 1        | FAILED | to undo the change, run
+        started        | false      | config   | DATA_LOSS | 1        | FAILED | not undone, because a risk
+        started        | false      | config   | MISTAKE   | 2        | FAILED | the undoing has failed too
         """)
-    void byDefaultAFailureIsUndoneWhereThatIsSafe(String state, boolean replicated, Key risk, ChangeRun.Result result,
-            String because) throws Exception {
+    void byDefaultAFailureIsUndoneWhereThatIsSafe(String state, boolean replicated, String way, Key risk, int failing,
+            ChangeRun.Result result, String message) throws Exception {
         var none = ClusterStatus.stopped(List.of());
         var node = new ClusterStatus.Node("n1", 1, 1, "member", true, false, 1, 0, 0, List.of());
         var status = new ClusterStatus("c", "n1", 1, none.quorum(), List.of(node), true, false,
@@ -211,17 +213,20 @@ class ChangeRunTest {
                 replicated ? List.of(new ClusterStatus.Instance("service:db", "n1", "started", "", "", "", true, 0))
                         : List.of(), none.evidence());
         undoing = new Undoing.IfSafe(status, () -> Optional.of(status));
-        failures = 1;
+        failures = failing;
         var change = PlannedChange.of(EFFECTS.get("meant"), _ -> { }).undoneBy(_ -> PlannedChange
-                .of(Effect.NONE.risking(risk, "a risk"), progress -> progress.println("goes back")), "back");
+                .of(Effect.NONE.risking(risk, "a risk"), progress -> progress.println("goes back")), way);
 
-        assertThat(run(false, false, change).result()).as(because).isEqualTo(result);
-        assertThat(out.toString().contains("goes back")).isEqualTo(result == ChangeRun.Result.UNDONE);
+        var end = run(false, false, change);
+
+        assertThat(end.result()).isEqualTo(result);
+        assertThat(end.message()).contains(message);
+        assertThat(out.toString().contains("goes back")).isEqualTo(result == ChangeRun.Result.UNDONE || failing > 1);
     }
 
     @Test
     void aRefusedMoveSaysWhyNothingIsUndone() {
-        undoing = Undoing.ALWAYS;
+        undoing = new Undoing.Always(Optional.empty());
         var change = move(true, new PlannedChange.Whereabouts(false, true, false, "db runs on n1"), true);
 
         assertThatIOException().isThrownBy(() -> run(false, false, change)).withMessage("n2 has left");

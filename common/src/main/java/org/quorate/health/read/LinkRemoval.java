@@ -1,4 +1,4 @@
-package org.quorate.ccsd;
+package org.quorate.health.read;
 
 import java.io.IOException;
 import java.util.List;
@@ -12,13 +12,13 @@ import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
 /** The check that an update does not take away the second link while a member depends on it. */
-record LinkRemoval(Paths paths) implements UpdateCheck {
-    @Override
+public record LinkRemoval(Paths paths, String program) {
+    /** Why the update is unsafe, in at most one line. It asks cmand only if the second link changes. */
     public List<String> dangers(ClusterConfig now, ClusterConfig next) {
         if (!LinkAddresses.areConfigured(now.nodes()) || keepsLink(now, next)) {
             return List.of();
         }
-        try (var cman = CmanClient.connect(paths, "ccsd")) {
+        try (var cman = CmanClient.connect(paths, program)) {
             return cman.nodes().stream()
                     .filter(node -> node.links().stream().anyMatch(link -> link.number() == 1 && link.isDown()))
                     .map(node -> "link 1 of " + node.name() + " is down, and this file removes or changes the second"
