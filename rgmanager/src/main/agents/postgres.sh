@@ -173,7 +173,7 @@ validate() {
     attributes="postgres-$name-state master-$name note-$name lag-$name readable-$name findings-$name"
     attributes="$attributes postgres-$name-slots postgres-$name-settings postgres-$name-login"
     attributes="$attributes postgres-$name-trials postgres-$name-archiver postgres-$name-order"
-    attributes="$attributes postgres-$name-port postgres-$name-holdings postgres-$name-room"
+    attributes="$attributes postgres-$name-port postgres-$name-holdings postgres-$name-room age-$name"
     watermark=postgres-$name-watermark
     # The server's user may be unable to enter the current directory.
     cd "$here" && here=$PWD && cd / && . "$here/postgres-shellfuncs"

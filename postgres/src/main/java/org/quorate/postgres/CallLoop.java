@@ -21,6 +21,7 @@ import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Source;
 import org.quorate.postgres.core.fact.Trials;
 import org.quorate.postgres.core.step.Step;
+import org.quorate.postgres.data.CopyAge;
 import org.quorate.postgres.data.CopyJobs;
 import org.quorate.postgres.data.DataDirectory;
 import org.quorate.postgres.data.Proofs;
@@ -53,6 +54,7 @@ final class CallLoop {
     private final ReplicationAccess access;
     private final WalFolder wal;
     private final Proofs proofs;
+    private final CopyAge age;
     private final LoginTrials logins;
     private final DiskTrial disk;
     private final RoleEndpoint endpoint;
@@ -75,6 +77,7 @@ final class CallLoop {
         access = new ReplicationAccess(resource, server);
         wal = new WalFolder(resource, programs, directory);
         proofs = new Proofs(resource, programs, directory);
+        age = new CopyAge(directory);
         logins = new LoginTrials(resource, programs);
         disk = new DiskTrial(resource.data());
         endpoint = new RoleEndpoint(resource.rolePort(), this::role);
@@ -207,6 +210,17 @@ final class CallLoop {
         }
     }
 
+    private void publishAge(ClusterView cluster, Data data) throws InterruptedException, AgentLink.Abandoned {
+        try {
+            var text = age.afterCheck(cluster, data);
+            if (text.isPresent() && !text.get().equals(cluster.value(cluster.self(), Attribute.AGE))) {
+                agent.put(new ClusterView.Value(cluster.self(), Attribute.AGE, text.get()));
+            }
+        } catch (IOException failure) {
+            Log.write("cannot tell the time of the last commit: " + Failures.describe(failure));
+        }
+    }
+
     private Step.Answer answer(Call call) throws IOException, InterruptedException, AgentLink.Abandoned {
         boolean urgent = !List.of(Call.Action.STATUS, Call.Action.DEMOTE, Call.Action.STOP).contains(call.action());
         var nextProbe = urgent ? call.began().plus(PROBES) : call.began();
@@ -224,6 +238,9 @@ final class CallLoop {
                             || facts.server().is(Server.Phase.ABSENT, Server.Phase.STOPPING)))
                             .ifPresent(cluster -> directory.restamp(facts, cluster.self(),
                                     call.action() == Call.Action.STOP));
+                    if (call.isCheck() && view.isPresent()) {
+                        publishAge(view.get(), facts.data());
+                    }
                     return answer;
                 }
                 try {

@@ -8,6 +8,8 @@ public enum Attribute {
     SCORE("master-", ""),
     /** For clustat. */
     NOTE("note-", ""),
+    /** The time of the copy's last commit, for clustat while there is no primary. */
+    AGE("age-", ""),
     /** The bytes that a replica has yet to replay; the primary writes it. */
     LAG("lag-", ""),
     /** 1 on the nodes to which readers should go; the primary writes it. */

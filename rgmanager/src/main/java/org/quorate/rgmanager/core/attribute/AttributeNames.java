@@ -128,6 +128,11 @@ public final class AttributeNames {
         return attribute.name().startsWith(findings("")) && List.of(attribute.value().split(" ")).contains(SWITCHOVER);
     }
 
+    /** An agent's text on how old its copy is, shown while there is no primary. */
+    public static String age(String resource) {
+        return "age-" + resource;
+    }
+
     /** An agent's text for the instance's row in clustat. */
     public static String note(String resource) {
         return "note-" + resource;

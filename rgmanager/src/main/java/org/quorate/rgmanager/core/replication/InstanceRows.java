@@ -110,8 +110,10 @@ record InstanceRows(Instances instances) {
                     + instances.fault(node).map(why -> "; its last instance failed: " + why).orElse(""));
         }
         var outdated = Stream.of("runs by an older definition").filter(_ -> instances.isOutdated(node));
-        var ofAgents = resources(node).filter(_ -> instances.mayRun(node))
-                .flatMap(use -> context().attribute(node, AttributeNames.note(use.resource().name())).stream());
+        var ofAgents = resources(node).filter(_ -> instances.mayRun(node)).map(use -> use.resource().name())
+                .flatMap(name -> Stream.concat(context().attribute(node, AttributeNames.note(name)).stream(),
+                        context().attribute(node, AttributeNames.age(name)).filter(_ -> instances.primary() == 0)
+                                .stream()));
         return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> Stream.of(outdated, ofAgents,
                 doubt(node).stream()).flatMap(some -> some).collect(Collectors.joining("; ")));
     }

@@ -1,0 +1,112 @@
+package org.quorate.systemtest.replicated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.systemtest.replicated.PostgresRecipe.sql;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Violations;
+
+/** Two nodes, of which one is forced to start with old data while the other is off. */
+@Tag("installed")
+@Tag("nightly")
+@Tag("part-replicated")
+class PostgresForcedStartTest {
+    private static final List<Integer> PAIR = List.of(1, 2);
+    private static final String START = "quorate service start db node%d --old-data";
+    private static final String FORCE = START + " --override data-loss";
+
+    private Nodes nodes;
+
+    /** Node 1 restarts alone, so its stored values are of a later era than any that node 2 knows. */
+    @Test
+    void overruledNodeLosesWhenBothReturn(@TempDir Path folder) throws IOException {
+        try (var _ = bootPair(folder, "postgres-forced-start")) {
+            commitOnNode1Alone();
+            bootOnly(1);
+            commit(1, 2);
+            forceNode2();
+
+            nodes.sh(2, "chmod -x /etc/init.d/rgmanager; sync -f /etc/init.d");
+            bootOnly(1, 2);
+            awaitWords(1, "quorate service why db", "node2 may have newer data");
+            nodes.sh(2, "chmod +x /etc/init.d/rgmanager; /etc/init.d/rgmanager start");
+
+            commit(2, 4);
+            assertKept(2, "3", "4");
+        }
+    }
+
+    @Test
+    void overruledNodeThatGoesOnIsARival(@TempDir Path folder) throws IOException {
+        try (var _ = bootPair(folder, "postgres-rivals")) {
+            commitOnNode1Alone();
+            forceNode2();
+            bootOnly(1);
+            commit(1, 4);
+
+            nodes.blade(2).powerOn();
+
+            awaitWords(1, "quorate check -t 20", "CRITICAL.*gone on separately");
+            assertThat(words(1, START.formatted(2) + " --force")).contains("stop that service first");
+            // The order warns that it cannot be stored yet.
+            nodes.run(1, "quorate service stop db");
+            nodes.sh(1, FORCE.formatted(2));
+            commit(2, 5);
+            assertKept(2, "3", "5");
+        }
+    }
+
+    private Nodes bootPair(Path folder, String name) throws IOException {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        nodes = Nodes.pair(folder, name);
+        return nodes;
+    }
+
+    private void commitOnNode1Alone() throws IOException {
+        PostgresRecipe.setUp(nodes);
+        nodes.update(" post_join_delay=\"20\"", "");
+        nodes.blade(2).powerOff();
+        commit(1, 1);
+    }
+
+    private void forceNode2() {
+        bootOnly(2);
+        awaitWords(2, START.formatted(2),
+                "The copy on node2: [^.]*last commit at 2\\S+; this data and its record may be outdated");
+        nodes.sh(2, FORCE.formatted(2));
+        commit(2, 3);
+    }
+
+    private void awaitWords(int node, String command, String regex) {
+        nodes.await(regex, () -> words(node, command).matches(".*" + regex + ".*"));
+    }
+
+    private void bootOnly(int... some) {
+        PAIR.forEach(node -> nodes.blade(node).powerOff());
+        for (int node : some) {
+            nodes.blade(node).powerOn();
+        }
+    }
+
+    private void commit(int node, int number) {
+        nodes.await("a commit on node" + node, () -> nodes.run(node, "cd /; timeout 10 setpriv --reuid postgres psql"
+                + " -Xc 'insert into t values (" + number + ")'").success());
+    }
+
+    private void assertKept(int node, String... numbers) {
+        var rows = sql(nodes, node, "table t").lines().toList();
+        Violations.assertNone(rows.containsAll(List.of(numbers)) ? List.of()
+                : List.of("acknowledged commits are lost: node" + node + " has only " + rows));
+    }
+
+    /** A command's output on one line. */
+    private String words(int node, String command) {
+        return nodes.run(node, command + " 2>&1").out().replaceAll("\\s+", " ");
+    }
+}
