@@ -51,6 +51,7 @@ nav:
       - recipes/podman.md
       - recipes/tomcat.md
       - recipes/cloud.md
+      - recipes/two-rooms.md
       - recipes/virtual-machine.md
       - postgresql.md
       - recipes/pgbackrest.md
