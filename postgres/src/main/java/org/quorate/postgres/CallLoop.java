@@ -210,9 +210,19 @@ final class CallLoop {
         }
     }
 
+    /** Keeps up to date what an administrator and a later proof need to know of the copy. */
+    private void describeCopy(Call call, Facts facts) throws InterruptedException, AgentLink.Abandoned {
+        if (call.isCheck() && facts.server().ours()) {
+            proofs.notePromotions(facts.data());
+        }
+        if (view.isPresent() && (call.isCheck() || call.action() == Call.Action.START)) {
+            publishAge(view.get(), facts.data());
+        }
+    }
+
     private void publishAge(ClusterView cluster, Data data) throws InterruptedException, AgentLink.Abandoned {
         try {
-            var text = age.afterCheck(cluster, data);
+            var text = age.text(cluster, data);
             if (text.isPresent() && !text.get().equals(cluster.value(cluster.self(), Attribute.AGE))) {
                 agent.put(new ClusterView.Value(cluster.self(), Attribute.AGE, text.get()));
             }
@@ -238,8 +248,8 @@ final class CallLoop {
                             || facts.server().is(Server.Phase.ABSENT, Server.Phase.STOPPING)))
                             .ifPresent(cluster -> directory.restamp(facts, cluster.self(),
                                     call.action() == Call.Action.STOP));
-                    if (call.isCheck() && view.isPresent()) {
-                        publishAge(view.get(), facts.data());
+                    if (answer.result() != Step.Result.FAILURE && facts.job().state() == Job.State.NONE) {
+                        describeCopy(call, facts);
                     }
                     return answer;
                 }

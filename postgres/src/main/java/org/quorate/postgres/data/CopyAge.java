@@ -15,18 +15,19 @@ public final class CopyAge {
 
     private final DataDirectory directory;
     private final SlowAnswer<String> ages = new SlowAnswer<>("age");
-    /** The checks in a row that have found a database, and no primary. */
-    private long checks;
+    /** The calls in a row that have found no primary. A new supervisor has seen no failover. */
+    private long checks = CHECKS_OF_A_FAILOVER;
 
     /** Of this copy. */
     public CopyAge(DataDirectory directory) {
         this.directory = directory;
     }
 
-    /** The text after a check that has observed this. It is blank beside a primary, and absent while it is read. */
-    public Optional<String> afterCheck(ClusterView view, Data data) throws IOException {
-        checks = view.hasPrimary() || data.content() != Data.Content.DATABASE ? 0 : checks + 1;
-        if (checks <= CHECKS_OF_A_FAILOVER) {
+    /** The text after a start or check. It is blank beside a primary, and absent while the WAL is read. */
+    public Optional<String> text(ClusterView view, Data data) throws IOException {
+        checks = view.hasPrimary() ? 0 : checks + 1;
+        if (checks <= CHECKS_OF_A_FAILOVER || data.content() != Data.Content.DATABASE
+                || view.record().generation() == 0) {
             return Optional.of("");
         }
         var reader = new WalReader(directory.stream(data.timeline()));

@@ -43,7 +43,9 @@ public final class Proofs {
             select timeline, lsn - '0/0',
                 encode(pg_read_binary_file('pg_wal/' || timeline || '.history', 0, 1000000, true), 'base64'),
                 encode(pg_read_binary_file('%s', 0, 100, true), 'escape'),
-                (select string_agg(name, ' ') from pg_ls_dir('pg_wal', true, false) name)
+                (select string_agg(name, ' ') from pg_ls_dir('pg_wal', true, false) name),
+                encode(pg_read_binary_file('%s', 0, 1000000, true), 'escape'),
+                (extract(epoch from clock_timestamp()) * 1000)::bigint
             from now, pg_control_system() where system_identifier::text = '%s'""";
     private static final String CHUNK = "select encode(pg_read_binary_file('pg_wal/%s', %s, 524288, true), 'base64')";
     /** Until the replay has passed the fork, the received WAL may be that of the old timeline. */
@@ -116,6 +118,26 @@ public final class Proofs {
                 "1 " + directory.walEnd() + " " + Instant.now().toEpochMilli() + "\n");
     }
 
+    /** Notes how the copy's timelines have begun, while its WAL shows that. A failure is no fault of the server. */
+    public void notePromotions(Data data) {
+        if (data.content() != Data.Content.DATABASE || data.timeline() == 1) {
+            return;
+        }
+        try {
+            var noted = promotions();
+            var all = noted.completedFrom(directory.stream(data.timeline()));
+            if (!all.equals(noted)) {
+                TextFiles.write(resource.data().resolve(Promotions.FILE), all.text());
+            }
+        } catch (IOException failure) {
+            Log.write("cannot note the beginning of its timeline: " + Failures.describe(failure));
+        }
+    }
+
+    private Promotions promotions() {
+        return Promotions.parse(TextFiles.read(resource.data().resolve(Promotions.FILE)));
+    }
+
     /** Asks the replicas at the same time. One that does not answer is left out. */
     public void askReplicas(Step.AskReplicas step, long timelineStart) throws IOException {
         var questions = new TreeMap<String, Process>();
@@ -161,18 +183,21 @@ public final class Proofs {
     private Compared compare(PrimaryRecord record, WalStream own, WalPages layout, long end, long reached,
             Confirmations notes) throws IOException {
         var began = Clock.MONOTONIC.now();
-        var fields = query(record, STATE.formatted(ORDER, record.system())).split("\\|", -1);
-        if (fields.length != 5) {
+        var fields = query(record, STATE.formatted(ORDER, Promotions.FILE, record.system())).split("\\|", -1);
+        if (fields.length != 7) {
             throw new IOException("its server has another database");
         }
+        // A slow clock would date the copy's commits before an order that they follow.
+        long lagMillis = Math.max(0, Long.parseLong(fields[6].strip()) - Instant.now().toEpochMilli());
         var timelines = Timelines.parse(Integer.parseInt(fields[0], 16),
                 new String(Base64.getMimeDecoder().decode(fields[2]), UTF_8));
         var theirs = new WalStream(layout, timelines, List.of(fields[4].strip().split(" ")), (segment, offset) ->
                 Base64.getMimeDecoder().decode(query(record, CHUNK.formatted(segment, offset))));
         var order = Optional.of(ORDER_FORM.matcher(fields[3].strip())).filter(Matcher::matches)
                 .map(form -> new Comparison.Order(Long.parseLong(form.group(1)),
-                        Instant.ofEpochMilli(Long.parseLong(form.group(2)))));
-        var comparison = new WalComparison(own, theirs, Long.parseLong(fields[1])).compare(end, reached, notes, order);
+                        Instant.ofEpochMilli(Long.parseLong(form.group(2)) - lagMillis)));
+        var comparison = new WalComparison(own, promotions(), theirs, Promotions.parse(fields[5]),
+                Long.parseLong(fields[1])).compare(end, reached, notes, order);
         var now = Clock.MONOTONIC.now();
         return new Compared(comparison,
                 now.plus(COMPARISON_LASTS).plus(began.until(now).multipliedBy(PAUSES_A_COMPARISON)));

@@ -19,13 +19,18 @@ final class WalComparison {
     private final WalReader ownReader;
     private final WalReader theirReader;
     private final long theirEnd;
+    private final Promotions ownPromotions;
+    private final Promotions theirPromotions;
 
     private enum Match { SAME, DIFFERENT, REMOVED }
 
-    WalComparison(WalStream own, WalStream theirs, long theirEnd) {
+    WalComparison(WalStream own, Promotions ownPromotions, WalStream theirs, Promotions theirPromotions,
+            long theirEnd) {
         this.own = own;
         this.theirs = theirs;
         this.theirEnd = theirEnd;
+        this.ownPromotions = ownPromotions;
+        this.theirPromotions = theirPromotions;
         ownReader = new WalReader(own);
         theirReader = new WalReader(theirs);
     }
@@ -62,12 +67,34 @@ final class WalComparison {
             return endOfShared(commit.orElseThrow());
         }
         var last = ownReader.last(before, entry -> entry.end() <= named);
-        if (last.isPresent() && match(last.get()) == Match.DIFFERENT) {
-            return endOfShared(last.get());
+        var lastMatch = last.isPresent() ? match(last.get()) : Match.REMOVED;
+        if (lastMatch == Match.DIFFERENT) {
+            return endOfShared(last.orElseThrow());
+        }
+        if (commit.isPresent() && match == Match.SAME) {
+            return named;
         }
         int timeline = own.timelines.last();
         boolean bothWrote = timeline == theirs.timelines.last() && notes.positions().containsKey(timeline);
-        return match == Match.REMOVED && bothWrote ? Math.min(named, own.timelines.startOf(timeline)) : named;
+        long fork = match == Match.REMOVED && bothWrote ? Math.min(named, own.timelines.startOf(timeline)) : named;
+        return forkByPromotions(fork, last.map(Entry::start).orElse(Math.min(fork, ownEnd) - 1),
+                lastMatch == Match.SAME);
+    }
+
+    /**
+     * Without a commit that both have, a timeline is shared only if one promotion has begun it in both. One of which
+     * neither has a trace is older than the cluster's notes, like the first.
+     *
+     * @param lastOwn   a position in the copy's last record before the fork
+     * @param endsAlike whether the primary has that record too, which makes up for a missing note
+     */
+    private long forkByPromotions(long fork, long lastOwn, boolean endsAlike) throws IOException {
+        int timeline = own.timelines.at(lastOwn);
+        long start = own.timelines.startOf(timeline);
+        var ofOwn = ownPromotions.of(timeline, own);
+        var ofTheirs = theirPromotions.of(timeline, theirs);
+        return start == 0 || ofOwn.equals(ofTheirs) || endsAlike && (ofOwn.isEmpty() || ofTheirs.isEmpty()) ? fork
+                : forkByPromotions(Math.min(fork, start), start - 1, false);
     }
 
     private Match match(Entry entry) throws IOException {
@@ -83,7 +110,8 @@ final class WalComparison {
 
     /** The end of the last commit that both are seen to have. Without one, they may differ in the whole timeline. */
     private long endOfShared(Entry differing) throws IOException {
-        long shared = own.timelines.startOf(own.timelines.at(differing.start()));
+        long start = own.timelines.startOf(own.timelines.at(differing.start()));
+        long shared = start;
         long low = own.oldest();
         long high = differing.start();
         while (low < high) {
@@ -97,7 +125,7 @@ final class WalComparison {
                 shared = match == Match.SAME ? low : shared;
             }
         }
-        return shared;
+        return shared == start && start > 0 ? forkByPromotions(start, start - 1, false) : shared;
     }
 
     private List<Comparison.Tail> tails(long fork, long reached) throws IOException {

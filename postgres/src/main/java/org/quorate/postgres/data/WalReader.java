@@ -30,6 +30,7 @@ final class WalReader {
     private static final int RECORD_CHECKSUM = 20;
     private static final int LOG_MANAGER = 0;
     private static final int SWITCH = 0x40;
+    private static final int PAGE_WRITES_CHANGE = 0x80;
     private static final int TRANSACTION_MANAGER = 1;
     private static final int TRANSACTION_OPERATION = 0x70;
     private static final int COMMIT = 0x00;
@@ -96,7 +97,17 @@ final class WalReader {
         return read(entry.end(), entry.start());
     }
 
-    /** The same, or else the first behind the damage that begins before a limit. */
+    /**
+     * The record that has ended the recovery before a timeline with this start. It has a time, and only a change of
+     * {@code full_page_writes} can precede it (StartupXLOG in xlog.c).
+     */
+    Optional<Entry> promotion(long start) throws IOException {
+        var first = at(start);
+        return first.isPresent() && head.get(RECORD_MANAGER) == LOG_MANAGER
+                && (head.get(RECORD_KIND) & 0xF0) == PAGE_WRITES_CHANGE ? after(first.get()) : first;
+    }
+
+    /** The record that a replay takes next, or else the first behind the damage that begins before a limit. */
     Optional<Entry> next(Entry entry, long limit) throws IOException {
         var next = after(entry);
         return next.isPresent() ? next.filter(one -> one.start() < limit) : search(entry.end(), limit);

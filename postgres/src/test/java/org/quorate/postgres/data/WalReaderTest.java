@@ -15,6 +15,7 @@ import org.quorate.postgres.core.proof.Confirmations;
 
 /** Random WAL with checksums, written over an earlier one as a standby does. */
 class WalReaderTest {
+    private static final Promotions NO_NOTES = Promotions.parse("");
     private static final int SEEDS = 300;
 
     private static Random random(int seed) {
@@ -95,15 +96,15 @@ class WalReaderTest {
         own.changeChecksum(10);
         var history = new Timelines(2, new TreeMap<>(Map.of(1, theirs.end())));
 
-        var comparison = new WalComparison(own.stream(), theirs.stream(history), theirs.end())
-                .compare(own.end(), 0, Confirmations.NONE, Optional.empty());
+        var comparison = new WalComparison(own.stream(), NO_NOTES, theirs.stream(history), NO_NOTES,
+                theirs.end()).compare(own.end(), 0, Confirmations.NONE, Optional.empty());
 
         assertThat(comparison.own()).isEqualTo(
                 List.of(new Comparison.Tail(1, own.commitsFrom(11), theirs.end() + 1, false)));
     }
 
     private static Comparison compare(WrittenWal own, WrittenWal theirs) throws IOException {
-        return new WalComparison(own.stream(), theirs.stream(), theirs.end())
+        return new WalComparison(own.stream(), NO_NOTES, theirs.stream(), NO_NOTES, theirs.end())
                 .compare(own.end(), 0, Confirmations.NONE, Optional.empty());
     }
 }

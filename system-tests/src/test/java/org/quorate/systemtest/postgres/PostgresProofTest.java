@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,12 @@ class PostgresProofTest extends OnPostgresNodes {
     private static final int BLOCK = 4096;
     private static final String TIME = "20[0-9-]+T[0-9:]+Z";
     private static final String COUNT = "select count(*) from t";
+
+    /** The test gets the programs of each of the two versions. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @MethodSource("oldestAndNewest")
+    @interface OnOldestAndNewest {}
 
     static Stream<Path> oldestAndNewest() {
         return Stream.of(DEBIAN, NEWEST);
@@ -82,28 +90,76 @@ class PostgresProofTest extends OnPostgresNodes {
                 + "'; pg_ctl -s -D rescue stop; rm -r rescue");
     }
 
-    /** Both become the primary of timeline 2 at the same position, and the values of the abandoned one win. */
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
-    void theCommitsSinceAForcedStartOutliveTheReturnOfTheAbandonedHistory(Path programs) throws IOException {
+    /** Both become the primary of timeline 2 at the same position, and the values of a's abandoned history win. */
+    private void forkAtOnePosition(Path programs) throws IOException {
         createQuiet(programs, 2);
         String known = record();
-        b.cutPower();
-        a.cutPower();
-        a.succeeds("start");
-        cluster.promote(a);
+        Stream.of(b, a).forEach(Node::cutPower);
+        startAsPrimary(a);
         commit(a, 7);
         String abandoned = record();
         a.cutPower();
         impose(known);
-        b.succeeds("start");
-        cluster.promote(b);
+        startAsPrimary(b);
         commit(b, 111);
         b.cutPower();
-
         impose(abandoned);
-        a.succeeds("start");
+        startAsPrimary(a);
+    }
+
+    private void startAsPrimary(Node node) {
+        node.succeeds("start");
+        cluster.promote(node);
+    }
+
+    /** The primary writes so much that it removes all WAL that it has now. */
+    private void outrun(Node primary) {
+        String segment = primary.sql("select pg_walfile_name(pg_current_wal_lsn())");
+        primary.sql("alter system set max_slot_wal_keep_size = '4MB'");
+        primary.sql("select pg_reload_conf()");
+        cluster.check();
+        IntStream.range(0, 14).forEach(_ ->
+                primary.sql("select pg_logical_emit_message(true, 'x', ''), pg_switch_wal()"));
+        primary.sql("checkpoint");
+        assertThat(primary.asOwner("ls data/pg_wal")).doesNotContain(segment);
+    }
+
+    @OnOldestAndNewest
+    void aTimelineOfTheSameNameIsKeptWhenThePrimaryHasRemovedTheWal(Path programs) throws IOException {
+        forkAtOnePosition(programs);
+        cluster.check();
+        outrun(a);
+
+        b.succeeds("start");
+
+        assertKept(b, b.name + " has 111 commits from .* and WAL that was not read");
+        assertThat(savedFrom(b, COUNT)).isEqualTo("111");
+    }
+
+    /** Neither copy has the beginning of their timeline any more. */
+    @OnOldestAndNewest
+    void anOldPrimaryIsClonedByItselfWhenThePrimaryHasRemovedTheWal(Path programs) throws IOException {
+        createQuiet(programs, 2);
+        switchOver(a, b);
+        cluster.awaitSynchronous(a);
+        outrun(b);
+        cluster.awaitSynchronous(a);
+        commit(b, 3);
+        b.cutPower();
         cluster.promote(a);
+        outrun(a);
+
+        b.succeeds("start");
+
+        cluster.awaitSynchronous(b);
+        assertThat(b.rows()).isEqualTo("1 2 3");
+        assertThat(b.log()).doesNotContain("is kept");
+    }
+
+    @OnOldestAndNewest
+    void theCommitsSinceAForcedStartOutliveTheReturnOfTheAbandonedHistory(Path programs) throws IOException {
+        forkAtOnePosition(programs);
+
         b.succeeds("start");
 
         // A new supervisor gives its role the password again, in a commit of its own.
@@ -118,8 +174,7 @@ class PostgresProofTest extends OnPostgresNodes {
     }
 
     /** The record hides the member that has confirmed the last commits. */
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void aReplicaThatHasConfirmedCommitsIsKeptIfTheElectionPassesItOver(Path programs) throws IOException {
         createQuiet(programs, 3);
         b.stopReceiving();
@@ -135,8 +190,7 @@ class PostgresProofTest extends OnPostgresNodes {
     }
 
     /** The replica's disk has lost its last writes without a trace, and no stored value shows that. */
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void anOldPrimaryIsKeptIfItsReplicaHasLostConfirmedCommits(Path programs) throws IOException {
         createQuiet(programs, 2);
         a.sql("select pg_switch_wal()");
@@ -150,8 +204,7 @@ class PostgresProofTest extends OnPostgresNodes {
         zero(b, lost, 5 * BLOCK);
         forgetWatermark(b);
 
-        b.succeeds("start");
-        cluster.promote(b);
+        startAsPrimary(b);
         a.succeeds("start");
 
         assertKept(a, a.name + " has 20 commits from .*");
@@ -177,8 +230,7 @@ class PostgresProofTest extends OnPostgresNodes {
         assertKept(b, b.name + " has 1 commit of .*");
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void anOldPrimaryWhoseLastCommitsWereWaitingIsRewoundByItself(Path programs) throws IOException {
         createQuiet(programs, 2);
         commit(a, 3);
@@ -194,8 +246,7 @@ class PostgresProofTest extends OnPostgresNodes {
         assertThat(a.log()).contains("rewinding").doesNotContain("is kept", "cloning " + a.data);
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void aDamagedReplicaThatBootsFirstIsNotPromoted(Path programs) throws IOException {
         createQuiet(programs, 2);
         long block = commitAroundABlock();
@@ -207,14 +258,10 @@ class PostgresProofTest extends OnPostgresNodes {
         assertCannotBePromoted(b);
         assertThat(b.note()).matches(".* has damaged WAL: its replay ends at 0/\\w+, but there are \\d+ commits .*");
 
-        a.succeeds("start");
-        cluster.promote(a);
-        cluster.awaitSynchronous(b);
-        assertThat(b.sql(COUNT)).isEqualTo("300");
+        assertRepairedFromOldPrimary();
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void aRunningReplicaIsNotPromotedOverDamageThatItHasYetToReplay(Path programs) throws IOException {
         createQuiet(programs, 2);
         b.sql("select pg_wal_replay_pause()");
@@ -226,31 +273,33 @@ class PostgresProofTest extends OnPostgresNodes {
         assertCannotBePromoted(b);
         assertThat(b.log()).contains("has damaged WAL: its replay ends at");
 
-        a.succeeds("start");
-        cluster.promote(a);
+        assertRepairedFromOldPrimary();
+    }
+
+    private void assertRepairedFromOldPrimary() {
+        startAsPrimary(a);
         cluster.awaitSynchronous(b);
         assertThat(b.sql(COUNT)).isEqualTo("300");
     }
 
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
-    void aCrashedPrimaryWithADamagedBlockFailsOver(Path programs) throws IOException {
+    private void crashWithZeros(Path programs, int blocks) throws IOException {
         createQuiet(programs, 2);
         long block = commitAroundABlock();
         PostgresRecoveryTest.killBackend(a);
-        zero(a, block, BLOCK);
+        zero(a, block, (long) blocks * BLOCK);
+    }
+
+    @OnOldestAndNewest
+    void aCrashedPrimaryWithADamagedBlockFailsOver(Path programs) throws IOException {
+        crashWithZeros(programs, 1);
 
         assertFailsOver("commits from");
     }
 
     /** Only the replica knows of those commits. */
-    @ParameterizedTest
-    @MethodSource("oldestAndNewest")
+    @OnOldestAndNewest
     void aCrashedPrimaryThatHasLostItsLastBlocksFailsOver(Path programs) throws IOException {
-        createQuiet(programs, 2);
-        long block = commitAroundABlock();
-        PostgresRecoveryTest.killBackend(a);
-        zero(a, block, 10 * BLOCK);
+        crashWithZeros(programs, 10);
 
         assertFailsOver(b.name + " has received");
     }
