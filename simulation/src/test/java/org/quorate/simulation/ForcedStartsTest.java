@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.rgmanager.RgReply;
 import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.simulation.daemon.CmanTool;
 import org.quorate.simulation.invariant.ForcedStartsHold;
 import org.quorate.simulation.world.WorldEvent;
 
@@ -104,14 +105,48 @@ class ForcedStartsTest {
         });
     }
 
+    @Test
+    void absentNodeThatOnlyVotesDelaysNoColdStartAfterAForce() {
+        play(ReturnAfterOverride.withDefaultDelay(StoredValuesScenario.conf("three-nodes.conf")), script -> {
+            bootWithVoter(script, 1, 2, 3);
+            nextCommit(script);
+            script.node(1).stopManager(true);
+            script.runFor(40);
+            bootWithVoter(script, 1);
+            CmanTool.expect(script.node(1), 1);
+            script.runFor(60);
+            assertThat(commits).isEmpty();
+            ForcedStartsScenario.force(script.site(), script.node(1));
+            nextCommit(script);
+
+            bootWithVoter(script, 1, 2, 3);
+
+            assertThat(nextCommit(script)).isEqualTo(1);
+        });
+    }
+
+    /** Node 3 runs no rgmanager. */
+    private void bootWithVoter(Script script, int... nodes) {
+        cutPower(script);
+        IntStream.of(nodes).forEach(node -> script.node(node).machine().powerOn());
+        script.node(3).stopManager(false);
+        script.runFor(30);
+    }
+
     private void play(Consumer<Script> steps) {
-        Script.play(Script.cluster(PAIR).always(new ForcedStartsHold()), script -> {
+        play(PAIR, script -> {
+            script.startAll();
+            steps.accept(script);
+        });
+    }
+
+    private void play(String conf, Consumer<Script> steps) {
+        Script.play(Script.cluster(conf).always(new ForcedStartsHold()), script -> {
             script.site().world().watch(event -> {
                 if (event instanceof WorldEvent.CountConfirmed(var node, _)) {
                     commits.add(node.number());
                 }
             });
-            script.startAll();
             steps.accept(script);
         });
     }

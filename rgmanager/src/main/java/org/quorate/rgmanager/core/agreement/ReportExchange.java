@@ -195,6 +195,11 @@ public final class ReportExchange {
         return reports.values().stream().mapToLong(Report::wallSeconds).max().orElse(0);
     }
 
+    /** The time at which a manager has reported, by its own clock. */
+    public long wallSecondsOf(int manager) {
+        return reports.get(manager).wallSeconds();
+    }
+
     /** A manager that has just started knows best what runs on its node. */
     private static void believe(int node, Report report, ReplicatedRecords records, long wallSeconds,
             List<Conclusion> lines) {

@@ -10,6 +10,8 @@ public final class AttributeNames {
     public static final String SWITCHOVER = "switchover";
     /** A stored value of the whole cluster: the wall-clock second at which it last went on after a cold start. */
     public static final String RESUMED = "#resumed";
+    /** The stored value with the nodes that have been managers. */
+    public static final String MANAGERS = "#managers";
 
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";

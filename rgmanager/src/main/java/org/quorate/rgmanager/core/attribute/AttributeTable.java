@@ -90,12 +90,13 @@ public final class AttributeTable {
     /**
      * Begins an epoch with the newest of what its managers report.
      *
-     * @param configured  the node ids of cluster.conf
-     * @param startOf     which start of a node is a member, 0 for none
-     * @param wallSeconds the time on which the managers agree
+     * @param configured the node ids of cluster.conf
+     * @param startOf    which start of a node is a member, 0 for none
+     * @param clockOf    the wall-clock second of each manager's report
      */
     public void agree(long epoch, SortedMap<Integer, AttributeReport> reports, Collection<Integer> configured,
-            IntToLongFunction startOf, long wallSeconds) {
+            IntToLongFunction startOf, IntToLongFunction clockOf) {
+        long wallSeconds = reports.keySet().stream().mapToLong(clockOf::applyAsLong).max().orElseThrow();
         var recorded = reports.firstEntry().getValue().keepers().stream().findFirst().orElse(Keepers.NONE);
         var read = ReadQuorum.of(recorded, reports, configured,
                 configured.stream().filter(node -> startOf.applyAsLong(node) != 0).toList());
@@ -111,7 +112,8 @@ public final class AttributeTable {
         orders.judge(startOf);
         hadKeepers = recorded.era() > 0 || stored.era() > 0;
         missed = read.missed();
-        rivals = Rivals.among(reports, ReadQuorum.running(recorded, reports), read.newest());
+        rivals = Rivals.among(reports, ReadQuorum.running(recorded, reports), read.newest(),
+                node -> wallSeconds - clockOf.applyAsLong(node));
         opposed = rivals.against(read.newest());
         complete = missed.isEmpty() && !rivals.exist();
         keeps = reports.getOrDefault(self, AttributeReport.NONE).keeps() && !opposed.contains(self);
@@ -123,6 +125,7 @@ public final class AttributeTable {
             if (reports.values().stream().noneMatch(AttributeReport::keeps)) {
                 put(NodeAttribute.of(0, AttributeNames.RESUMED, true, Optional.of(Long.toString(wallSeconds))));
             }
+            put(PastManagers.in(this).with(managers).attribute());
             return;
         }
         long newest = reports.values().stream().mapToLong(report -> Math.max(report.stored().stamp().era(),
@@ -195,7 +198,8 @@ public final class AttributeTable {
                 .sorted().toList();
         var decision = new ForcedStart(ForcedStart.eraAfter(succession.era()),
                 Math.max(wallSeconds, rivals.latestTime(chosen)), node == 0 ? managers.getFirst() : node, false,
-                overruled, overruled.stream().filter(other -> !members.contains(other)).toList(),
+                overruled, overruled.stream().filter(other -> !members.contains(other))
+                        .filter(PastManagers.in(this)::mayInclude).toList(),
                 rivals.unknownTo(chosen));
         put(decision.attribute());
         services.forEach((service, nodes) -> nodes.stream().filter(overruled::contains).forEach(other ->

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param node      the node id that the administrator has named, or else the first manager's
  * @param confirmed whether it is on the disks of its keepers; nothing is promoted before
  * @param overruled the node ids of those whose data it gives up
- * @param awaited   those of them that were no members, and have not been keepers since
+ * @param awaited   those of them that have been managers, were no members, and have not been keepers since
  * @param settled   the ids of the forced starts of the rival copies that it gives up
  */
 public record ForcedStart(long era, long wallSeconds, int node, boolean confirmed, List<Integer> overruled,

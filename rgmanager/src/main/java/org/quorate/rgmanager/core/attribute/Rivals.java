@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,14 +39,17 @@ public record Rivals(SortedMap<Integer, StoredAttributes> copies) {
      * @param running the managers that have been in charge ever since they last had the newest values
      * @param newest  the copy that the managers would go on with. A forced start that has not reached its era can
      *                leave them with an overruled one, which is then a rival
+     * @param lagOf   the seconds by which a manager's clock is behind the fastest one
      */
-    static Rivals among(SortedMap<Integer, AttributeReport> reports, List<Integer> running, StoredAttributes newest) {
+    static Rivals among(SortedMap<Integer, AttributeReport> reports, List<Integer> running, StoredAttributes newest,
+            IntToLongFunction lagOf) {
         var copies = new TreeMap<Integer, StoredAttributes>();
         reports.forEach((node, report) -> copies.put(node, report.stored()));
         copies.values().removeIf(StoredAttributes::isBlank);
         var forced = withForcedStarts(copies.values());
         copies.entrySet().removeIf(own -> !running.contains(own.getKey()) && !own.getValue().equals(newest)
-                && forced.stream().anyMatch(other -> overrules(other, own.getValue())));
+                && forced.stream().anyMatch(other -> overrules(other, own.getValue(),
+                        lagOf.applyAsLong(own.getKey()))));
         boolean differ = withForcedStarts(copies.values()).stream()
                 .anyMatch(one -> copies.values().stream().anyMatch(other -> lastMissedBy(other, one).isPresent()));
         return differ ? new Rivals(copies) : NONE;
@@ -55,10 +59,10 @@ public record Rivals(SortedMap<Integer, StoredAttributes> copies) {
         return copies.stream().filter(copy -> startsOf(copy).findAny().isPresent()).distinct().toList();
     }
 
-    /** A wrong clock can only make needless rivals, or let the forced start win. */
-    private static boolean overrules(StoredAttributes one, StoredAttributes other) {
+    /** A clock that is behind now may have been so at the last start, which then seems earlier than it was. */
+    private static boolean overrules(StoredAttributes one, StoredAttributes other, long lag) {
         return lastMissedBy(one, other).isEmpty() && lastMissedBy(other, one)
-                .filter(start -> other.stamp().era() < start.era() && resumed(other) <= start.wallSeconds())
+                .filter(start -> other.stamp().era() < start.era() && resumed(other) + lag <= start.wallSeconds())
                 .isPresent();
     }
 

@@ -137,7 +137,7 @@ public final class AttributeWrites {
         var shown = Optional.of(table).filter(_ -> !table.missed().isEmpty() || table.rivals().exist())
                 .map(_ -> storedForAgents());
         table.agree(context.members().epoch(), exchange.attributes(), context.configuration().nodes().keySet(),
-                context.members()::startOf, exchange.wallSeconds());
+                context.members()::startOf, exchange::wallSecondsOf);
         storage.agreed();
         if (!table.isComplete()) {
             failUnstored();

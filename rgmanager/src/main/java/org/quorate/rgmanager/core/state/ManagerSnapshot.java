@@ -105,7 +105,7 @@ public record ManagerSnapshot(List<Integer> managers, List<Integer> silent, List
                         .ifPresent(value -> kept.add(NodeAttribute.of(0, one.name(), false, Optional.of(value))));
             } else if (one.name().equals(OrderView.WITNESSES) || Sightings.isOne(one)
                     || AttributeNames.isIdentity(one.name()) || ForcedStart.isOne(one)
-                    || one.name().equals(AttributeNames.RESUMED)) {
+                    || one.name().equals(AttributeNames.RESUMED) || one.name().equals(AttributeNames.MANAGERS)) {
                 // The nodes of a prediction have other starts, and only the orders and sightings in force are kept.
                 continue;
             } else if (scores.contains(one.name()) && Promotion.isScore(one.value())

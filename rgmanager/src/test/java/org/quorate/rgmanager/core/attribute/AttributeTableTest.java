@@ -53,7 +53,7 @@ class AttributeTableTest {
         var table = started(StoredAttributes.NONE);
 
         table.agree(1, reports, IntStream.rangeClosed(1, nodes).boxed().toList(),
-                node -> reports.containsKey(node) ? 1 : 0, 0);
+                node -> reports.containsKey(node) ? 1 : 0, _ -> 0);
 
         assertThat(table.missed()).as(because).isEqualTo(ids(missed));
         assertThat(table.isComplete()).isEqualTo(missed == null);
@@ -93,12 +93,12 @@ class AttributeTableTest {
         var behind = started(copy(2, "6:12"));
         var recorded = keepers("7:12/1");
         behind.agree(1, new TreeMap<>(Map.of(2, behind.report(recorded), 3, started(copy(3, "-")).report(recorded))),
-                List.of(1, 2, 3), _ -> 1, 0);
+                List.of(1, 2, 3), _ -> 1, _ -> 0);
         var unknown = keepers("7?");
         var table = started(copy(1, "7:12"));
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(unknown), 2, started(behind.toOwnDisk()).report(unknown))),
-                List.of(1, 2, 3), _ -> 1, 0);
+                List.of(1, 2, 3), _ -> 1, _ -> 0);
 
         assertThat(table.missed()).containsExactly(3);
     }
@@ -120,7 +120,7 @@ class AttributeTableTest {
         var blank = started(StoredAttributes.NONE);
 
         blank.agree(1, new TreeMap<>(Map.of(1, blank.report(keepers), 3, started(copy(3, "6")).report(keepers))),
-                List.of(1, 2, 3), _ -> 1, 0);
+                List.of(1, 2, 3), _ -> 1, _ -> 0);
 
         assertThat(blank.report(keepers).stored()).isEqualTo(StoredAttributes.NONE);
     }
@@ -133,13 +133,13 @@ class AttributeTableTest {
         }
 
         table.agree(2, new TreeMap<>(Map.of(1, table.report(Keepers.NONE))), List.of(1, 2, 3),
-                node -> node % 3, 0);
+                node -> node % 3, _ -> 0);
 
         assertThat(table.all()).extracting(NodeAttribute::node).containsExactly(1);
     }
 
     private static void agreeAlone(AttributeTable table, Keepers recorded) {
-        table.agree(1, new TreeMap<>(Map.of(1, table.report(recorded))), List.of(1, 2), node -> node % 2, 0);
+        table.agree(1, new TreeMap<>(Map.of(1, table.report(recorded))), List.of(1, 2), node -> node % 2, _ -> 0);
     }
 
     /** ERA:NODES/NEEDED, or ERA? if they are unknown. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,19 @@ class RivalsTest {
         }
     }
 
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # clock of node 2 | rivals | because
+          950  | false | its start at 50 was no later than the force at 100
+          949  | true  | by a true clock, it has started after the force
+          2000 | false | a fast clock makes no start seem earlier
+        """)
+    void slowClockDoesNotHideThatAnOverruledCopyHasGoneOn(long clock, boolean rivals, String because) {
+        var table = agreed("A/F/0 -/90/50", node -> node == 2 ? clock : 1000);
+
+        assertThat(table.rivals().exist()).as(because).isEqualTo(rivals);
+    }
+
     @Test
     void agentsOfARivalSeeTheValuesOfTheirOwnSide() {
         var table = agreed("A/F/0 B/F+5/0 -/7/0");
@@ -89,12 +103,16 @@ class RivalsTest {
 
     /** The table of node 1 after all three have reported. */
     private static AttributeTable agreed(String copies) {
+        return agreed(copies, _ -> 1000);
+    }
+
+    private static AttributeTable agreed(String copies, IntToLongFunction clocks) {
         var reports = new TreeMap<Integer, AttributeReport>();
         for (String copy : copies.split(" ")) {
             reports.put(reports.size() + 1, report(reports.size() + 1, copy));
         }
         var table = new AttributeTable(1);
-        table.agree(1, reports, NODES, _ -> 1, 1000);
+        table.agree(1, reports, NODES, _ -> 1, clocks);
         return table;
     }
 
