@@ -147,13 +147,20 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
             case DIFFERS -> ProblemKind.SETTINGS_DIFFER.ofService(service, node, settings);
             case SLOT -> ProblemKind.SLOT_ONLY_ON_PRIMARY.ofService(service, settings);
             case UNLOGGED -> ProblemKind.UNLOGGED_TABLES.ofService(service, settings);
-            case ATTENTION -> (finding.settings().contains(ServiceFacts.Finding.IMPOSSIBLE)
-                    ? ProblemKind.COPIES_CONTRADICT : ProblemKind.INSTANCE_IMPAIRED).ofService(service,
+            case ATTENTION -> kindOfAttention(finding.settings()).ofService(service,
                     Stream.concat(Stream.of(node), finding.settings().stream()).toArray(String[]::new))
                     .because(instances.stream()
                     .filter(one -> one.service().equals(service) && one.node().equals(node))
                     .map(ClusterStatus.Instance::note).findFirst().orElse(""));
         };
+    }
+
+    private static ProblemKind kindOfAttention(List<String> words) {
+        if (words.contains(ServiceFacts.Finding.RIVAL)) {
+            return ProblemKind.RIVAL_COPIES;
+        }
+        return words.contains(ServiceFacts.Finding.IMPOSSIBLE) ? ProblemKind.COPIES_CONTRADICT
+                : ProblemKind.INSTANCE_IMPAIRED;
     }
 
     private long fenceTestedMs() {

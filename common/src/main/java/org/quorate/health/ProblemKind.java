@@ -69,6 +69,9 @@ public enum ProblemKind {
     COPIES_CONTRADICT(Severity.CRITICAL, "The copies of {0} contradict each other, as {1} has found",
             "A replica has data that the primary lacks, as after a rollback of the primary. Do not switch over, but"
                     + " save what you need from that replica, and then replace its copy."),
+    RIVAL_COPIES(Severity.CRITICAL, "{1} has gone on with its own data of {0}, apart from the primary",
+            "Save what you need from the side that you give up, and stop the service if its primary is there. Then run"
+                    + " `quorate service start {0} NODE --old-data` for a node of the other side."),
     LOCKED(Severity.WARNING, "Starts are locked", "No service fails over until you run `quorate service unlock`.",
             "service unlock"),
     WALK_UNFINISHED(Severity.WARNING, "quorate {0} has not finished",
@@ -153,7 +156,8 @@ public enum ProblemKind {
                     + " on PostgreSQL 17 or later, let the consumer of a physical one connect, or run `quorate accept"
                     + " slot-only-on-primary {0} --for TIME --reason TEXT`."),
     UNLOGGED_TABLES(Severity.WARNING, "A new primary of {0} starts with empty unlogged tables: {1}",
-            "If their rows must outlast a failover, run ALTER TABLE with SET LOGGED."),
+            "If their rows must outlast a failover, run ALTER TABLE with SET LOGGED. Otherwise run `quorate accept"
+                    + " unlogged-tables {0} --for TIME --reason TEXT`."),
     RULE_BROKEN(Severity.WARNING, "{0} runs on {1} against a rule",
             "It has no other node to go to, and may not start there again. Repair the failed check, make room on"
                     + " another node, or relax the rule."),
@@ -277,7 +281,8 @@ public enum ProblemKind {
             SERVICE_ABANDONED, CHECK_HANGS, INSTANCE_FAILED, NO_FIT_REPLICA, REPLICA_UNFIT, INSTANCE_IMPAIRED,
             RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
             NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
-            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT, COPY_OF_STOPPED);
+            NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT, RIVAL_COPIES,
+            COPY_OF_STOPPED);
 
     private final Severity severity;
     private final String title;

@@ -101,6 +101,7 @@ class HealthTest {
             warning  | instances primary replica stopped, scores 9 5 5, banned | no-fit-replica replica-unfit
             warning  | n2 reports restart=port attention                    | instance-impaired restart-pending
             critical | n2 reports attention=impossible                      | copies-contradict
+            critical | n2 reports attention=impossible,rival                | rival-copies
             warning  | n2 reports differs=work_mem unknown=x restart=$x     | settings-differ
             well     | n2 fails KEY, accepts 1 key-unusable n2              | key-unusable
             warning  | n2 fails KEY, accepts 0 key-unusable n2              | key-unusable

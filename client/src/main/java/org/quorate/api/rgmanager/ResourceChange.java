@@ -33,6 +33,7 @@ public record ResourceChange(String resource, Deed deed, String why) {
 
     /** As it stands below its service. */
     String line() {
-        return "%-11s %s: %s".formatted(deed.word(), resource.substring(resource.indexOf('/') + 1), why);
+        return "%-11s %s".formatted(deed.word(), resource.substring(resource.indexOf('/') + 1))
+                + (why.isEmpty() ? "" : ": " + why);
     }
 }

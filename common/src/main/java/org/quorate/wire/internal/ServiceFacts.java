@@ -84,6 +84,8 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         public static final String FILES = "files";
         /** In the same place: the instance has seen copies whose data contradict each other. */
         public static final String IMPOSSIBLE = "impossible";
+        /** Beside that word: the node has gone on with its own data, apart from the primary's. */
+        public static final String RIVAL = "rival";
 
         private static final Pattern WORD = Pattern.compile("(restart|differs|attention)(?:=([\\w.,-]+))?");
 

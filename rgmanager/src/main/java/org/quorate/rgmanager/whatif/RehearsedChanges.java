@@ -143,6 +143,9 @@ final class RehearsedChanges {
             return change.apply(Kind.RESTARTED, joined(cause(service), !end.runs() ? whyDown(service)
                     : owners.isEmpty() || owners.contains(was.owner()) ? "it starts again" + on(owners)
                     : "it moves to " + String.join(" or ", owners)));
+        } else if (!was.runs() && end.runs()) {
+            return new ServiceChange(service, Kind.RESTARTED, 0,
+                    joined(restartedInstances(service), "it gets a primary" + on(owners)), resources);
         }
         return running(service, resources);
     }

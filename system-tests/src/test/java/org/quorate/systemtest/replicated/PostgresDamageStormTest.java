@@ -106,11 +106,25 @@ class PostgresDamageStormTest {
             sql(nodes, primary, "insert into t values (0)");
             nodes.blade(primary).powerOff();
             replicas.forEach(node -> nodes.sh(node, "/etc/init.d/rgmanager start"));
-            nodes.await("the doubt", () -> nodes.run(forced, "clustat --why db").out().contains("may have newer data"));
+            nodes.await("the doubt", () -> replicas.stream().allMatch(node -> Nodes.shows(nodes.clustat(), node,
+                    "replica .*(ready to be promoted|may lack commits).*may be outdated")));
         });
-        commits.pauseFrom(() -> nodes.sh(forced, "quorate service start db node" + forced + " --old-data --force"));
-        bootAllAnew();
+        var start = nodes.run(forced, "quorate service start db node" + forced + " --old-data --override data-loss");
+        System.out.println(start.out() + start.err());
+        if (start.success()) {
+            commits.pauseFrom(() -> { });
+            bootAllAnew();
+            discardKept(primary, forced);
+        } else {
+            // The replicas have stored that the primary no longer counts on them.
+            String promote = "quorate postgres promote db node" + forced;
+            assertThat(start.err()).contains(promote);
+            commits.pauseFrom(() -> nodes.sh(forced, promote + " --override data-loss"));
+            bootAllAnew();
+        }
+    }
 
+    private void discardKept(int primary, int forced) {
         nodes.awaitCheck(forced, "may have acknowledged commits");
         var check = nodes.run(forced, "quorate check -t 20");
         System.out.println(check.out());

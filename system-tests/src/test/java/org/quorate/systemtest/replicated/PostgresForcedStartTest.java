@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Violations;
 
@@ -23,22 +25,40 @@ class PostgresForcedStartTest {
 
     private Nodes nodes;
 
+    private enum Boot { TOGETHER, FORCED_NODE_LATE, OVERRULED_NODE_LATE }
+
     /** Node 1 restarts alone, so its stored values are of a later era than any that node 2 knows. */
-    @Test
-    void overruledNodeLosesWhenBothReturn(@TempDir Path folder) throws IOException {
-        try (var _ = bootPair(folder, "postgres-forced-start")) {
+    @ParameterizedTest
+    @EnumSource
+    void overruledNodeLosesWhenBothReturn(Boot order, @TempDir Path folder) throws IOException {
+        try (var _ = bootPair(folder, "postgres-forced-" + order)) {
             commitOnNode1Alone();
             bootOnly(1);
             commit(1, 2);
             forceNode2();
 
-            nodes.sh(2, "chmod -x /etc/init.d/rgmanager; sync -f /etc/init.d");
-            bootOnly(1, 2);
-            awaitWords(1, "quorate service why db", "node2 may have newer data");
-            nodes.sh(2, "chmod +x /etc/init.d/rgmanager; /etc/init.d/rgmanager start");
+            bootBoth(order);
 
             commit(2, 4);
             assertKept(2, "3", "4");
+            nodes.awaitCheck(2, "is kept, because it may have acknowledged commits");
+        }
+    }
+
+    private void bootBoth(Boot order) {
+        if (order == Boot.TOGETHER) {
+            bootOnly(1, 2);
+            return;
+        }
+        int late = order == Boot.FORCED_NODE_LATE ? 2 : 1;
+        nodes.sh(2, late == 2 ? "chmod -x /etc/init.d/rgmanager; sync -f /etc/init.d" : "true");
+        bootOnly(3 - late);
+        nodes.await("its cmand", () -> nodes.run(3 - late, "cman_tool status").success());
+        nodes.blade(late).powerOn();
+        if (late == 2) {
+            awaitWords(1, "quorate service why db", "node2 may have newer data");
+            assertThat(words(2, START.formatted(2))).contains("does not know the instances of service:db yet");
+            nodes.sh(2, "chmod +x /etc/init.d/rgmanager; /etc/init.d/rgmanager start");
         }
     }
 
@@ -52,7 +72,7 @@ class PostgresForcedStartTest {
 
             nodes.blade(2).powerOn();
 
-            awaitWords(1, "quorate check -t 20", "CRITICAL.*gone on separately");
+            awaitWords(1, "quorate check -t 20", "CRITICAL.*node2 has gone on with its own data.*forced start at");
             assertThat(words(1, START.formatted(2) + " --force")).contains("stop that service first");
             // The order warns that it cannot be stored yet.
             nodes.run(1, "quorate service stop db");
@@ -79,7 +99,9 @@ class PostgresForcedStartTest {
         bootOnly(2);
         awaitWords(2, START.formatted(2),
                 "The copy on node2: [^.]*last commit at 2\\S+; this data and its record may be outdated");
-        nodes.sh(2, FORCE.formatted(2));
+        String preview = nodes.sh(2, FORCE.formatted(2));
+        System.out.println(preview);
+        assertThat(preview).contains("service:db: it gets a primary on node2", "its age is not known");
         commit(2, 3);
     }
 

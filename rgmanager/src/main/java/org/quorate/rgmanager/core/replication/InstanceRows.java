@@ -50,7 +50,7 @@ record InstanceRows(Instances instances) {
         return instances.nodes(node -> instances.isRivalOfPrimary(node)
                         && context().configuration().allows(instances.service(), node)).stream()
                 .map(node -> new ServiceFacts.Finding(instances.service(), node, ServiceFacts.Subject.ATTENTION,
-                        List.of(ServiceFacts.Finding.IMPOSSIBLE)));
+                        List.of(ServiceFacts.Finding.IMPOSSIBLE, ServiceFacts.Finding.RIVAL)));
     }
 
     private Stream<ServiceFacts.Finding> holdings() {

@@ -96,21 +96,27 @@ public final class ServiceOrders {
 
     /** A start that does not wait for the nodes that may have newer data. */
     PlannedChange startWithOldData(Optional<String> node) throws IOException {
-        if (instances().isEmpty()) {
-            throw new WrongInput(name + " has no instances; leave out '--old-data'");
-        }
+        requireInstances("--old-data");
         var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
-        var copies = instances().stream().map(one -> "The copy on " + one.node() + ": "
-                + (one.note().isEmpty() ? one.role() : one.note()) + ".").toList();
-        return change.with(new Effect(copies, List.of(), List.of()).and(change.effect())
-                .risking(Key.DATA_LOSS, "the data that only another node has would be lost, also when it returns"));
+        boolean isPostgres = !new ServiceDrafts(active.draft(), name.text()).ofType("postgres").isEmpty();
+        return change.with(new OldDataStart(Names.shortName(name.text()), isPostgres, instances())
+                .effect(change.effect(), node));
+    }
+
+    private void requireInstances(String option) throws IOException {
+        if (!instances().isEmpty()) {
+            return;
+        }
+        if (active.names().service(name.text()).attribute("instances", "").isEmpty()) {
+            throw new WrongInput(name + " has no instances; leave out '" + option + "'");
+        }
+        throw new IOException("rgmanager does not know the instances of " + name + " yet; repeat the command when"
+                + " 'quorate status' shows them");
     }
 
     /** Restarts one instance, and the primary without a switchover. */
     PlannedChange restartOn(String node) throws IOException {
-        if (instances().isEmpty()) {
-            throw new WrongInput(name + " has no instances; leave out '--on'");
-        }
+        requireInstances("--on");
         return active.planned(List.of(step(Plan.Action.RESTART, Optional.of(node))));
     }
 
@@ -193,9 +199,7 @@ public final class ServiceOrders {
 
     /** Restarts the instances in turn, and the primary without a switchover. */
     PlannedChange restartInPlace() throws IOException {
-        if (instances().isEmpty()) {
-            throw new WrongInput(name + " has no instances; leave out '--in-place'");
-        }
+        requireInstances("--in-place");
         return restartInTurn(false, true);
     }
 
