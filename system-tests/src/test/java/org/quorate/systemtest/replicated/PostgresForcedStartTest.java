@@ -17,7 +17,7 @@ import org.quorate.systemtest.kit.Violations;
 /** Two nodes, of which one is forced to start with old data while the other is off. */
 @Tag("installed")
 @Tag("nightly")
-@Tag("part-replicated")
+@Tag("part-forced")
 class PostgresForcedStartTest {
     private static final List<Integer> PAIR = List.of(1, 2);
     private static final String START = "quorate service start db node%d --old-data";
