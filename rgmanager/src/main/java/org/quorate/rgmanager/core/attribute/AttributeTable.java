@@ -200,7 +200,7 @@ public final class AttributeTable {
                 Math.max(wallSeconds, rivals.latestTime(chosen)), node == 0 ? managers.getFirst() : node, false,
                 overruled, overruled.stream().filter(other -> !members.contains(other))
                         .filter(PastManagers.in(this)::mayInclude).toList(),
-                rivals.unknownTo(chosen));
+                rivals.unknownTo(chosen), new ForcedStart.Origin(chosen.stamp().era(), Rivals.resumed(chosen)));
         put(decision.attribute());
         services.forEach((service, nodes) -> nodes.stream().filter(overruled::contains).forEach(other ->
                 put(NodeAttribute.of(other, AttributeNames.overruled(service), true, Optional.of(decision.id())))));

@@ -20,14 +20,19 @@ import java.util.stream.Stream;
  * @param overruled the node ids of those whose data it gives up
  * @param awaited   those of them that have been managers, were no members, and have not been keepers since
  * @param settled   the ids of the forced starts of the rival copies that it gives up
+ * @param origin    the copy that it has accepted
  */
 public record ForcedStart(long era, long wallSeconds, int node, boolean confirmed, List<Integer> overruled,
-        List<Integer> awaited, List<String> settled) {
+        List<Integer> awaited, List<String> settled, Origin origin) {
     /** A forced start begins with a multiple of this, which no cluster reaches by changing its keepers. */
     private static final long ERA_STEP = 1_000_000_000;
     private static final String PREFIX = "#force-";
     private static final Pattern FORM = Pattern.compile(PREFIX
-            + "(\\d{1,18})-(\\d{1,18})-(\\d{1,9}) 1:(true|false):([\\d,]*):([\\d,]*):([\\d,-]*)");
+            + "(\\d{1,18})-(\\d{1,18})-(\\d{1,9}) 1:(true|false):([\\d,]*):([\\d,]*):([\\d,-]*)"
+            + ":(\\d{1,18}):(\\d{1,18})");
+
+    /** The era of a copy, and the wall-clock second of its last cold start. */
+    public record Origin(long era, long resumed) {}
 
     public ForcedStart {
         overruled = List.copyOf(overruled);
@@ -56,7 +61,8 @@ public record ForcedStart(long era, long wallSeconds, int node, boolean confirme
         return !fields.matches() ? Optional.empty() : Optional.of(new ForcedStart(Long.parseLong(fields.group(1)),
                 Long.parseLong(fields.group(2)), Integer.parseInt(fields.group(3)),
                 Boolean.parseBoolean(fields.group(4)), words(fields.group(5)).map(Integer::valueOf).toList(),
-                words(fields.group(6)).map(Integer::valueOf).toList(), words(fields.group(7)).toList()));
+                words(fields.group(6)).map(Integer::valueOf).toList(), words(fields.group(7)).toList(),
+                new Origin(Long.parseLong(fields.group(8)), Long.parseLong(fields.group(9)))));
     }
 
     private static Stream<String> words(String list) {
@@ -70,12 +76,13 @@ public record ForcedStart(long era, long wallSeconds, int node, boolean confirme
     /** The same once these keepers have confirmed it. */
     public ForcedStart confirmedBy(List<Integer> keepers) {
         return new ForcedStart(era, wallSeconds, node, true, overruled,
-                awaited.stream().filter(other -> !keepers.contains(other)).toList(), settled);
+                awaited.stream().filter(other -> !keepers.contains(other)).toList(), settled, origin);
     }
 
     public NodeAttribute attribute() {
         return NodeAttribute.of(0, PREFIX + id(), true, Optional.of(
-                "1:" + confirmed + ":" + text(overruled) + ":" + text(awaited) + ":" + text(settled)));
+                "1:" + confirmed + ":" + text(overruled) + ":" + text(awaited) + ":" + text(settled)
+                        + ":" + origin.era() + ":" + origin.resumed()));
     }
 
     private static String text(List<?> list) {

@@ -59,11 +59,19 @@ public record Rivals(SortedMap<Integer, StoredAttributes> copies) {
         return copies.stream().filter(copy -> startsOf(copy).findAny().isPresent()).distinct().toList();
     }
 
-    /** A clock that is behind now may have been so at the last start, which then seems earlier than it was. */
     private static boolean overrules(StoredAttributes one, StoredAttributes other, long lag) {
         return lastMissedBy(one, other).isEmpty() && lastMissedBy(other, one)
-                .filter(start -> other.stamp().era() < start.era() && resumed(other) + lag <= start.wallSeconds())
+                .filter(start -> other.stamp().era() < start.era() && hasRested(other, start, lag))
                 .isPresent();
+    }
+
+    /**
+     * Whether a copy has had no cold start since a forced one. A clock that is behind now may have been so at a start
+     * that the forced copy knew nothing of, which then seems earlier than it was.
+     */
+    private static boolean hasRested(StoredAttributes copy, ForcedStart start, long lag) {
+        boolean known = copy.stamp().era() <= start.origin().era() || resumed(copy) == start.origin().resumed();
+        return resumed(copy) + (known ? 0 : lag) <= start.wallSeconds();
     }
 
     /** The latest forced start of the source that a copy knows nothing of. */
@@ -82,7 +90,7 @@ public record Rivals(SortedMap<Integer, StoredAttributes> copies) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static long resumed(StoredAttributes copy) {
+    static long resumed(StoredAttributes copy) {
         return copy.values().stream().filter(value -> value.name().equals(AttributeNames.RESUMED))
                 .mapToLong(value -> Long.parseLong(value.value())).findFirst().orElse(0);
     }

@@ -24,7 +24,7 @@ class RivalsTest {
     private static final ForcedStart A = start(FORCED_ERA, 100, 1);
     private static final ForcedStart B = start(FORCED_ERA, 200, 2);
     private static final ForcedStart C = new ForcedStart(2 * FORCED_ERA, 300, 1, true, List.of(2), List.of(),
-            List.of(B.id()));
+            List.of(B.id()), new ForcedStart.Origin(FORCED_ERA, 0));
 
     @ParameterizedTest(name = "{3}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -56,13 +56,15 @@ class RivalsTest {
 
     @ParameterizedTest(name = "{2}")
     @CsvSource(delimiter = '|', textBlock = """
-        # clock of node 2 | rivals | because
-          950  | false | its start at 50 was no later than the force at 100
-          949  | true  | by a true clock, it has started after the force
-          2000 | false | a fast clock makes no start seem earlier
+        # copy of node 2 | its clock | rivals | because
+          -/90/50 | 950  | false | its start at 50 was no later than the force at 100
+          -/90/50 | 949  | true  | by a true clock, it has started after the force
+          -/90/50 | 2000 | false | a fast clock makes no start seem earlier
+          -/90/20 | 0    | false | the forced copy has had that start too
+          -/6/10  | 0    | false | or is of a later era
         """)
-    void slowClockDoesNotHideThatAnOverruledCopyHasGoneOn(long clock, boolean rivals, String because) {
-        var table = agreed("A/F/0 -/90/50", node -> node == 2 ? clock : 1000);
+    void slowClockDoesNotHideThatAnOverruledCopyHasGoneOn(String copy, long clock, boolean rivals, String because) {
+        var table = agreed("A/F/0 " + copy, node -> node == 2 ? clock : 1000);
 
         assertThat(table.rivals().exist()).as(because).isEqualTo(rivals);
     }
@@ -82,7 +84,7 @@ class RivalsTest {
         var choice = table.force(1, 300, new TreeMap<>(Map.of(DB, NODES)), NODES).orElseThrow();
 
         assertThat(choice).isEqualTo(new ForcedStart(2 * FORCED_ERA, 300, 1, false, List.of(2), List.of(),
-                List.of(B.id())));
+                List.of(B.id()), C.origin()));
         assertThat(ForcedStart.allIn(table.toOwnDisk().values())).containsExactly(A, choice);
         assertThat(table.value(0, "copy")).contains("1");
         assertThat(table.value(2, AttributeNames.overruled(DB), true)).isPresent();
@@ -91,14 +93,16 @@ class RivalsTest {
 
     @Test
     void formatOneOpens() {
-        var stored = NodeAttribute.of(0, "#force-2000000000-300-1", true, Optional.of("1:true:2::1000000000-200-2"));
+        var stored = NodeAttribute.of(0, "#force-2000000000-300-1", true,
+                Optional.of("1:true:2::1000000000-200-2:1000000000:0"));
 
         assertThat(ForcedStart.allIn(List.of(stored))).containsExactly(C);
         assertThat(C.attribute()).isEqualTo(stored);
     }
 
     private static ForcedStart start(long era, long wallSeconds, int node) {
-        return new ForcedStart(era, wallSeconds, node, true, List.of(3 - node, 3), List.of(), List.of());
+        return new ForcedStart(era, wallSeconds, node, true, List.of(3 - node, 3), List.of(), List.of(),
+                new ForcedStart.Origin(7, 20));
     }
 
     /** The table of node 1 after all three have reported. */
