@@ -171,11 +171,12 @@ class SystemdTest {
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
     }
 
-    /** Also when the machine goes off, where systemd wants all units to stop at once. */
+    /** Also when the machine goes off, where systemd wants all units to stop at once, and before it sleeps. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         systemctl stop quorate.target   | systemctl start cman && systemctl start rgmanager
         systemctl start shutdown.target | systemctl start quorate.target
+        systemctl start hibernate       | systemctl start quorate.target
         """)
     @Order(6)
     void aNodeStopsFromWithinAndHandsItOver(String how, String start) {
