@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,10 +36,12 @@ import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.daemon.Context;
 import org.quorate.daemon.StartFailure;
+import org.quorate.fenced.agent.MethodRuns;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.slf4j.LoggerFactory;
 
 /** The daemon as it is started, on its real socket, with real agents, against a cmand that does as it is told. */
 class FencedTest {
@@ -413,16 +419,30 @@ class FencedTest {
     }
 
     @Test
-    void aNewConfigurationIsUsedByTheNextAttempt() throws Exception {
+    void aNewConfigurationIsUsedByTheNextAttemptWhichIsLoggedHoweverLate() throws Exception {
         configure(1, "fence_bad");
+        Files.writeString(paths.clusterConf(), Files.readString(paths.clusterConf()).replace("\"5\"", "\"1\""));
         start("-R", "3");
         join();
         cmand.fail();
-        await().atMost(Duration.ofSeconds(10)).until(() -> client.domain().victims() == 1);
-        configure(2, "fence_ok");
-        cmand.tell(new CmanEvent.ConfigurationActive(2));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> client.decisions().stream().filter(line -> line.contains("next try")).count() >= 3);
+        var log = (Logger) LoggerFactory.getLogger(MethodRuns.class);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.start();
+        log.addAppender(lines);
+        log.setLevel(Level.INFO);
+        try {
+            configure(2, "fence_ok");
+            cmand.tell(new CmanEvent.ConfigurationActive(2));
 
-        assertThat(asked()).isEqualTo(new CmanRequest.ReportFenced(new NodeId(2), 3, "agent"));
+            assertThat(asked()).isEqualTo(new CmanRequest.ReportFenced(new NodeId(2), 3, "agent"));
+            assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
+                    .anyMatch(line -> line.startsWith("fencing node node2 by method 1"));
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(null);
+        }
     }
 
     @Test

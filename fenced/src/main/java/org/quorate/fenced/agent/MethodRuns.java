@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ import org.quorate.time.Clock;
 import org.quorate.wire.internal.MethodTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Runs methods against victims, each in a virtual thread of its own; all end with {@link #close}. */
 public final class MethodRuns implements Closeable {
@@ -61,8 +63,12 @@ public final class MethodRuns implements Closeable {
     private final Map<NodeName, Thread> switching = new ConcurrentHashMap<>();
     /** For each victim, the run that began last, until it has ended or the victim has rejoined. */
     private final Map<NodeName, MethodRun> againstVictim = new ConcurrentHashMap<>();
+    /** The fingerprint with which each method of each victim ran last. */
+    private final Map<Slot, String> ranAs = new HashMap<>();
     private final PendingOrders pending = new PendingOrders();
     private final RunningVictims victims;
+
+    private record Slot(NodeName victim, int level) {}
 
     /** Runs nothing yet; {@code nodes} says how at the moment of each attempt. */
     public MethodRuns(AgentCatalogue catalogue, KnownNodes nodes, PlugHandover handover, ProofFiles proofs,
@@ -95,7 +101,9 @@ public final class MethodRuns implements Closeable {
                     what.victim().name(), method.get().devices(), nodes.unfence(what.victim().name()))));
             return;
         }
-        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(), result -> log(what, result))
+        boolean told = tell(what, method.get());
+        var run = new MethodRun(catalogue, what.victim().name(), method.get().devices(),
+                        result -> log(what, result, told))
                 .witnessedBy(() -> victims.answersFor(what.victim(), Disproof.AFTER_SUCCESS),
                         nodes.unfence(what.victim().name()))
                 .among(methods).at(Paces.of(methods, what.level(), what.round(), tested));
@@ -129,7 +137,7 @@ public final class MethodRuns implements Closeable {
                 }
                 outcome.warning().ifPresent(warning -> LOG.warn("{} {}", what.victim(), warning));
                 then.accept(new MethodEnded(what.attempt(), outcome.success(), outcome.line()));
-                if (outcome.success() || what.weight() != Weight.DEBUG) {
+                if (outcome.success() || told) {
                     record.accept(run.event(what.level(), method.get().name(), outcome, false));
                 }
                 if (outcome.success() && !outcome.leftOff()) {
@@ -265,13 +273,22 @@ public final class MethodRuns implements Closeable {
         };
     }
 
-    private static void log(RunMethod what, DeviceResult result) {
-        var line = result.line("fence", what.victim().name(), what.level() - 1);
-        if (what.weight() == Weight.DEBUG) {
-            LOG.debug("{}", line);
-        } else {
-            LOG.info("{}", line);
+    /** Whether a run is in the log and the record. Most later rounds are not, unless the method has changed. */
+    private boolean tell(RunMethod what, FenceMethod method) {
+        String before = ranAs.put(new Slot(what.victim(), what.level()), method.fingerprint());
+        if (what.weight() != Weight.DEBUG) {
+            return true;
         }
+        boolean changed = !method.fingerprint().equals(before);
+        if (changed) {
+            LOG.info("{}", what.line());
+        }
+        return changed;
+    }
+
+    private static void log(RunMethod what, DeviceResult result, boolean told) {
+        LOG.atLevel(told ? Level.INFO : Level.DEBUG)
+                .log("{}", result.line("fence", what.victim().name(), what.level() - 1));
     }
 
     /** Ends an attempt with its agent, at once. */
