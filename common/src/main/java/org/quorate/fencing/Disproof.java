@@ -16,6 +16,8 @@ public final class Disproof {
     /** How long it must outlast a confirmation. */
     public static final Duration AFTER_CONFIRMATION = Duration.ofMillis(500);
 
+    private static final String CORRECT = "correct it with 'quorate fence set'";
+
     private Disproof() {}
 
     /** The evidence about one victim. */
@@ -38,7 +40,8 @@ public final class Disproof {
     /** Why the success of these devices does not count. */
     static String of(String victim, List<FenceDevice> plugs) {
         return "the cmand of " + victim + " still answers after the agent's success, so this is probably the wrong"
-                + " plug: " + inWords(plugs) + "; correct it, or " + remedy(victim);
+                + " plug: " + inWords(plugs) + "; " + CORRECT + ", or overrule this with 'quorate fence confirm "
+                + victim + " --even-if-running' if it can do no harm although it runs";
     }
 
     /**
@@ -48,18 +51,13 @@ public final class Disproof {
      */
     public static String earlier(String victim, List<FenceDevice> method, List<FenceDevice> unfence) {
         return "the cmand of " + victim + " still answered after an earlier success, so this is probably the wrong"
-                + " plug: " + inWords(powerDevices(method, unfence)) + "; correct it, or make sure that " + victim
-                + " is off and run 'quorate fence confirm " + victim + " --yes'";
+                + " plug: " + inWords(powerDevices(method, unfence)) + "; " + CORRECT;
     }
 
     /** The refusal of a confirmation. */
     public static Refused refusal(String victim) {
-        return new Refused(REFUSAL, victim + " is not off: its cmand still answers", remedy(victim));
-    }
-
-    private static String remedy(String victim) {
-        return "switch " + victim + " off and run 'quorate fence confirm " + victim + " --yes'. If it can do no harm"
-                + " although it runs, add --even-if-running";
+        return new Refused(REFUSAL, victim + " is not off: its cmand still answers",
+                "switch it off first. If it can do no harm although it runs, add --even-if-running");
     }
 
     private static String inWords(List<FenceDevice> plugs) {

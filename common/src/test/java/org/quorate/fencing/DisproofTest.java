@@ -39,14 +39,14 @@ class DisproofTest {
     @Test
     void namesThePlugAndTheWayOutButNoSecret() throws Exception {
         assertThat(fence("fence_scsi fence_apc", "none").why())
-                .contains("wrong plug: device apc plug=7;", "quorate fence confirm n2 --yes", "--even-if-running")
+                .contains("wrong plug: device apc plug=7;", "quorate fence set", "confirm n2 --even-if-running")
                 .doesNotContain("hunter2");
     }
 
     @Test
     void theReminderStaysTrueOnceTheVictimIsOff() {
         assertThat(Disproof.earlier("n2", List.of(device("fence_scsi"), device("fence_apc")), List.of()))
-                .contains("still answered", "wrong plug: device apc plug=7;", "quorate fence confirm n2 --yes")
+                .contains("still answered", "wrong plug: device apc plug=7;", "quorate fence set")
                 .doesNotContain("still answers", "--even-if-running", "hunter2");
     }
 

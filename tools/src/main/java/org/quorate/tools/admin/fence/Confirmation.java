@@ -49,7 +49,8 @@ record Confirmation(ActiveConfig active, String node, Duration patience, boolean
         var risks = Stream.concat(
                 Stream.of("only you can make sure that " + node + " is off, and data can be corrupted if it runs"),
                 FileSystemRisk.of(active.paths(), Optional.of(active.config()), node).stream()).toList();
-        return new PlannedChange(new Effect(List.of(node + " will count as fenced." + pause + more), released,
+        String counts = node + " will count as fenced" + (evenIfRunning ? "." : ", unless its cmand still answers.");
+        return new PlannedChange(new Effect(List.of(counts + pause + more), released,
                 Key.CONFIRMATION.each(risks)), true, status.servicesKnown() && others.isEmpty(), this::give);
     }
 

@@ -115,6 +115,10 @@ final class StatusScreen {
     private List<String> quorum() {
         var quorum = status.quorum();
         String votes = quorum.votes() + " of " + allVotes() + " votes";
+        if (!quorum.quorate() && quorum.votes() >= quorum.needed()) {
+            return paragraph("Cluster {0} is not quorate here: this node counts {1}, but absent nodes may be running"
+                    + " the cluster.", status.cluster(), votes);
+        }
         if (!quorum.quorate()) {
             // Other nodes may be quorate without this one.
             return paragraph("Cluster {0} is not quorate here: this node counts {1} and needs {2}.",

@@ -118,6 +118,14 @@ class StatusScreenTest {
     }
 
     @Test
+    void oneOfTwoThatWaitsForItsPeerLacksNoVote() {
+        scene.votes("1 1", new ClusterStatus.Quorum(1, false, 1, 1, 1, -1));
+
+        assertThat(scene.text().replaceAll("\\s+", " "))
+                .contains("counts 1 of 2 votes, but absent nodes may be running the cluster").doesNotContain("needs 1");
+    }
+
+    @Test
     void aFailedStartQuotesTheAgentOnce() {
         scene.service("web", "stopped", "").waiting("web", ServiceFacts.Reason.RETRY)
                 .cause("service:web", "not started: no such database");
