@@ -61,10 +61,11 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
                 .allMatch(device -> device.needsUnfencing() && device.isAmong(unfence));
     }
 
-    /** Whether removing its key is the only way to fence it without a person. */
-    public boolean isFencedOnlyByReservations() {
-        return isFencedByReservations()
-                && methods.stream().filter(FenceMethod::isAutomatic).allMatch(this::isLeftRunningBy);
+    /** Whether the only way to fence it without a person is to cut off an access that it restores at each start. */
+    public boolean isFencedOnlyByStorage() {
+        return !storageMethods().isEmpty() && methods.stream().filter(FenceMethod::isAutomatic)
+                .flatMap(method -> method.devices().stream())
+                .allMatch(device -> device.onlyCutsAccess(unfence) && device.isAmong(unfence));
     }
 
     /** Whether the file gives it a number. */

@@ -43,14 +43,6 @@ public record WatchdogConfig(String device, Duration timeout, Duration lease) {
         return device.map(path -> new WatchdogConfig(path, timeout, token));
     }
 
-    /**
-     * Whether this node feeds its watchdog after an override only while the disks have its key. A majority that has
-     * just booted can then go on without it, although no device switches it off.
-     */
-    public static boolean followsKeyOf(NodeConfig node, ClusterConfig config) {
-        return node.isFencedOnlyByReservations() && !config.cman().twoNode() && of(config).isPresent();
-    }
-
     /** Whether the watchdog is on, and some node has no other way of being fenced. */
     public static boolean isReliedOn(ClusterConfig config) {
         return of(config).isPresent() && config.nodes().stream().anyMatch(node -> !node.hasMethod());

@@ -13,8 +13,8 @@ import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.InstanceState;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.config.AccessGuard;
 import org.quorate.config.QuorumDiskConfig;
-import org.quorate.config.WatchdogConfig;
 import org.quorate.wire.internal.Exclusion;
 
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
@@ -44,7 +44,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
         return epoch.victims().stream().map(victim -> victim.name().name()).filter(name -> !failed.contains(name))
                 .filter(name -> answers.config().flatMap(config -> config.node(name)
                         .filter(node -> node.methods().size() > node.storageMethods().size()
-                                || WatchdogConfig.followsKeyOf(node, config))).isPresent())
+                                || AccessGuard.of(node, config).isPresent())).isPresent())
                 .map(name -> ProblemKind.NODE_LOST.ofNode(name).advised(Remedy.AWAIT_ABSENT));
     }
 

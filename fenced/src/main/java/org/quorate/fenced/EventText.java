@@ -39,10 +39,11 @@ final class EventText {
             case FenceEvent.MethodTimed(var time) -> "time until the node was off: " + time(time);
             case FenceEvent.MethodChecked(var node, _, var power) ->
                 "first fence method of " + node + " checked: power is " + power.name().toLowerCase(Locale.ROOT);
-            case FenceEvent.Recalled(var count, var confirmed, var times) ->
+            case FenceEvent.Recalled(var count, var confirmed, var times, var unheard) ->
                 "earlier fencings of a peer that this node had not met: " + count
                         + "; first fence methods that said on: " + list(List.copyOf(confirmed.keySet()))
-                        + "; timed fencings: " + list(times.stream().map(EventText::time).toList());
+                        + "; timed fencings: " + list(times.stream().map(EventText::time).toList())
+                        + "; may have been running before their fencing: " + list(unheard);
             case FenceEvent.OperationAsked(var ask, var node) -> request(ask, "fence_node " + node);
             case FenceEvent.OperationOver(var ask, var success) -> request(ask, "fence_node " + outcome(success));
             case FenceEvent.JoinAsked(var ask) -> request(ask, "join the fence domain");

@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * <p>{@code fenced.memory} holds one number: how often this node has fenced a peer that it had not heard.
  * {@code fenced.devices} has the line {@code format 1}, then a fingerprint and a node's name for each first fence
  * method that said "on" of a member. {@code fenced.times} has the line {@code format 1}, then the milliseconds, a
- * fingerprint and a node's name for each timed fencing, the oldest first. A file that cannot be understood counts as
- * empty.
+ * fingerprint and a node's name for each timed fencing, the oldest first. {@code fenced.unheard} has the line
+ * {@code format 1}, then the name of each node that may have been running when an unfinished start of the cluster began
+ * to fence it. A file that cannot be understood counts as empty.
  */
 final class FenceMemory {
     private static final Logger LOG = LoggerFactory.getLogger(FenceMemory.class);
@@ -35,6 +36,7 @@ final class FenceMemory {
     private final Path count;
     private final Path devices;
     private final Path times;
+    private final Path unheard;
     /** The newest text for each file that has yet to be written. */
     private final Map<Path, String> unwritten = new ConcurrentHashMap<>();
 
@@ -42,6 +44,7 @@ final class FenceMemory {
         count = paths.stateFolder().resolve("fenced.memory");
         devices = paths.stateFolder().resolve("fenced.devices");
         times = paths.stateFolder().resolve("fenced.times");
+        unheard = paths.stateFolder().resolve("fenced.unheard");
     }
 
     Recalled recall() {
@@ -51,7 +54,8 @@ final class FenceMemory {
                 .forEach(words -> confirmed.put(new NodeName(words[1]), words[0]));
         var measured = entries(times, "[1-9][0-9]{0,8} \\S+ \\S.*").map(line -> line.split(" ", 3))
                 .map(words -> new MethodTime(words[2], words[1], Long.parseLong(words[0]))).toList();
-        return new Recalled(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 0, confirmed, measured);
+        return new Recalled(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 0, confirmed, measured,
+                entries(unheard, "\\S.*").map(NodeName::new).toList());
     }
 
     private static Stream<String> entries(Path file, String form) {
@@ -80,6 +84,10 @@ final class FenceMemory {
     void keep(List<MethodTime> measured) {
         write(times, measured.stream().map(one -> one.millis() + " " + one.method() + " " + one.node() + "\n")
                 .collect(Collectors.joining("", FORMAT + "\n", "")));
+    }
+
+    void keepUnheard(List<NodeName> nodes) {
+        write(unheard, nodes.stream().map(node -> node + "\n").collect(Collectors.joining("", FORMAT + "\n", "")));
     }
 
     /** On a thread of its own: a disk that hangs must not hold up fencing. */

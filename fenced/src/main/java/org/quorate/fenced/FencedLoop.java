@@ -221,6 +221,7 @@ final class FencedLoop implements Closeable {
             case FenceEffect.LeaveOff(var names) -> agents.leaveOff(names);
             case RememberDevices(var confirmed) -> memory.keep(confirmed);
             case FenceEffect.RememberTimes(var measured) -> memory.keep(measured);
+            case FenceEffect.RememberUnheard(var unheard) -> memory.keepUnheard(unheard);
             case Remember(var times) -> memory.keep(times);
             case StopMethod stop -> agents.stop(stop.attempt());
             case ReportOff(var node) -> cman.tell(new CmanRequest.ReportOff(node.name()));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.cman.NodeName;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.MethodTime;
 
@@ -28,5 +29,18 @@ class FenceMemoryTest {
 
         Files.writeString(file, Files.readString(file) + "99999999999999999999 0a1b2c3d node2\n63");
         assertThat(new FenceMemory(paths).recall().times()).isEqualTo(times);
+    }
+
+    @Test
+    void recallsWhoMayHaveBeenRunning() {
+        var paths = new Paths(root);
+        var nodes = List.of(new NodeName("node 2"), new NodeName("node3"));
+        var file = paths.stateFolder().resolve("fenced.unheard");
+
+        new FenceMemory(paths).keepUnheard(nodes);
+        await().until(() -> Files.exists(file));
+
+        assertThat(file).hasContent("format 1\nnode 2\nnode3");
+        assertThat(new FenceMemory(paths).recall().unheard()).isEqualTo(nodes);
     }
 }

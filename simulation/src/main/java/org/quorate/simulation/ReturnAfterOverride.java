@@ -16,7 +16,7 @@ import org.quorate.time.Chance;
 
 /**
  * The end of some runs: all nodes but one lose power, that one goes on by an override, and the others boot without a
- * link to it. The link returns before or after their wait for that node has ended.
+ * link to it. The link returns before or after their wait for that node has ended, and one of them may fail meanwhile.
  */
 final class ReturnAfterOverride {
     private static final ServiceName DATABASE = new ServiceName("service:db");
@@ -41,7 +41,11 @@ final class ReturnAfterOverride {
                     .orElse(chance.oneOf(site.nodes()));
             override(site, survivor);
             site.nodes().forEach(node -> node.machine().powerOn());
-            runFor(site, chance.oneOf(WITHOUT_LINK));
+            var withoutLink = chance.oneOf(WITHOUT_LINK);
+            if (chance.permille(300)) {
+                failDuringFencing(site, survivor, chance);
+            }
+            runFor(site, withoutLink);
             forLinks(site, survivor, site.links()::mend);
             site.nodes().forEach(node -> node.machine().powerOn());
         }, new EveryServiceRuns());
@@ -53,7 +57,9 @@ final class ReturnAfterOverride {
 
     /** Adds the invariant of a cluster that leaves post_join_delay unset. */
     static Simulation watched(Simulation simulation) {
-        var waits = new BootedNodesWait(simulation.config().cman().twoNode());
+        boolean onlySwitch = simulation.config().nodes().stream().flatMap(node -> node.methods().stream())
+                .flatMap(method -> method.devices().stream()).allMatch(use -> use.agent().equals("fence_brocade"));
+        var waits = new BootedNodesWait(simulation.config().cman().twoNode(), onlySwitch);
         return simulation.with(site -> waits.watch(site.world())).always(waits);
     }
 
@@ -75,6 +81,19 @@ final class ReturnAfterOverride {
                     new RgRequest.Act(ServiceRequest.FORCE, DATABASE, 0, false), _ -> { }));
             runFor(site, STEP);
         }
+    }
+
+    /** One of the others loses its power for a while, as soon as the survivor has lost its own. */
+    private static void failDuringFencing(Site site, SimulatedNode survivor, Chance chance) {
+        var other = chance.oneOf(site.nodes().stream().filter(node -> node != survivor).toList()).machine();
+        var time = site.world().time();
+        var end = time.now().plus(WITHOUT_LINK.getLast());
+        while (survivor.machine().isOn() && time.now().isBefore(end)) {
+            runFor(site, Duration.ofMillis(100));
+        }
+        other.powerOff();
+        runFor(site, STEP);
+        other.powerOn();
     }
 
     private static boolean lacksPowerMethod(SimulatedNode node) {

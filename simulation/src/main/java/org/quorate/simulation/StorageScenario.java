@@ -24,13 +24,16 @@ final class StorageScenario {
         return of(seed, " --storage", Simulation.text(Scenario.fixture(seed)));
     }
 
-    /** The seed chooses a third vote, watchdogs, and whether a method that switches the power follows. */
+    /** The seed chooses a third vote, watchdogs, keys or a SAN switch, and whether a power method follows. */
     static Simulation of(long seed, String option, String text) {
         var chance = Chance.of(~seed);
         var conf = byStorage(chance.permille(250) ? QuorumDiskScenario.withArbiter(text) : text, chance.permille(300));
         boolean watchdog = chance.permille(750);
         var guarded = watchdog ? WatchdogScenario.withWatchdog(conf, chance.between(2, 5)) : conf;
-        return ReturnAfterOverride.forSomeSeeds(seed, 250, guarded, chosen -> cluster(seed, option, chosen))
+        // No switch decides the race of a pair.
+        boolean bySwitch = chance.permille(300) && !conf.contains("two_node");
+        var device = bySwitch ? guarded.replace("fence_scsi", "fence_brocade") : guarded;
+        return ReturnAfterOverride.forSomeSeeds(seed, 250, device, chosen -> cluster(seed, option, chosen))
                 .with(site -> WatchdogScenario.drift(site, chance)).faults(Faults.all())
                 .faults(watchdog ? WatchdogFaults.all() : List.of())
                 .faults(chance.oneOf(List.of(List.<Fault>of(), Degradations.all(), Commands.all())));

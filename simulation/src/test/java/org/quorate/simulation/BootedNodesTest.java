@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.rgmanager.ServiceRequest;
@@ -55,6 +57,38 @@ class BootedNodesTest {
             assertThat(commits).as("node 1 is a member, but its data is not read yet").isEmpty();
 
             script.node(1).startManager();
+            awaitCommit(script);
+        });
+    }
+
+    /** Node 2 fences. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # because                    | dying | keeps its files
+        the witness remembers        | 2     | false
+        the fencing loses its quorum | 3     | true
+        the stored name is enough    | 2 3   | true
+        """)
+    void theWaitForItsDataOutlastsMembersThatDieDuringTheFencing(String because, String dying, boolean keeps) {
+        int[] ids = Stream.of(dying.split(" ")).mapToInt(Integer::parseInt).toArray();
+        play(THREE, script -> {
+            returnAfterOverride(script);
+            script.await("node 1 is switched off", 300, () -> !script.node(1).machine().isOn());
+
+            IntStream.of(ids).forEach(id -> script.node(id).machine().powerOff());
+            if (!keeps) {
+                script.node(2).machine().disk().remove("fenced.memory");
+            }
+            script.runFor(30);
+            script.node(1).machine().powerOff();
+            IntStream.of(ids).forEach(id -> script.node(id).machine().powerOn());
+
+            script.await("web runs again", 90, () -> script.isStarted(WEB, 2) || script.isStarted(WEB, 3));
+            commits.clear();
+            script.runFor(60);
+            assertThat(commits).as(because).isEmpty();
+            script.node(1).machine().powerOn();
+            mend(script);
             awaitCommit(script);
         });
     }

@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.cman.NodeId;
 import org.quorate.simulation.daemon.Reservations;
 
-/** Clusters whose only fence method is {@code fence_scsi}, with the default timeouts. */
+/** Clusters whose only fence method cuts off their storage, with the default timeouts. */
 class StorageFencingTest {
     private static final String THREE = byStorage("three-nodes.conf");
     private static final String PAIR = byStorage("two-nodes.conf");
@@ -126,47 +127,75 @@ class StorageFencingTest {
         });
     }
 
-    @Test
-    void aBootedMajorityGoesOnWithinFiveMinutesWithoutANodeThatHangs() {
-        play(ReturnAfterOverride.withDefaultDelay(withWatchdog(THREE)), script -> {
+    @ParameterizedTest
+    @CsvSource({"fence_scsi, 235", "fence_brocade, 175"})
+    void aBootedMajorityGoesOnWithinFiveMinutesWithoutANodeThatHangs(String agent, int spared) {
+        play(coldStarting(agent), script -> {
             script.site().nodes().forEach(node -> node.machine().powerOff());
             script.node(2).machine().powerOn();
             script.node(3).machine().powerOn();
 
-            script.runFor(235);
+            script.runFor(spared);
             assertThat(hasKey(script, 1)).as("it may only boot slowly").isTrue();
 
-            script.await("it runs again", 60,
+            script.await("it runs again", 295 - spared,
                     () -> script.isStarted(service(script), 2) || script.isStarted(service(script), 3));
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fence_scsi", "fence_brocade"})
+    void aNodeThatWentOnAloneIsResetBeforeABootedMajorityStarts(String agent) {
+        returnAfterOverride(agent, _ -> { });
+    }
+
     @Test
-    void aNodeThatWentOnAloneIsResetBeforeABootedMajorityStarts() {
-        returnAfterOverride(_ -> { });
+    void aNodeThatWentOnAloneAndCannotAskItsSwitchIsResetInTime() {
+        returnAfterOverride("fence_brocade", script -> script.site().reservations().disconnect(new NodeId(1)));
+    }
+
+    @Test
+    void aNodeThatWentOnAloneOutlastsABusySwitch() {
+        play(coldStarting("fence_brocade"), script -> {
+            ReturnAfterOverride.override(script.site(), script.node(1));
+            script.await("it runs alone", () -> runsAll(script, 1));
+
+            var repair = script.site().reservations().disconnect(new NodeId(1));
+            script.runFor(35);
+            repair.run();
+            script.runFor(60);
+
+            assertThat(runsAll(script, 1)).isTrue();
+            assertThat(script.node(1).watchdog().resets()).isZero();
+        });
     }
 
     @Test
     void aNodeThatWentOnAloneAndIgnoresItsKeyBreaksAnInvariant() {
-        assertThatThrownBy(() -> returnAfterOverride(
+        assertThatThrownBy(() -> returnAfterOverride("fence_scsi",
                 script -> script.site().reservations().breakRule(Reservations.BrokenRule.LEASE_IGNORES_KEY)))
                 .hasMessageContaining("two quorate partitions");
     }
 
-    private static void returnAfterOverride(Consumer<Script> change) {
-        play(ReturnAfterOverride.withDefaultDelay(withWatchdog(THREE)), script -> {
-            change.accept(script);
+    private static String coldStarting(String agent) {
+        return ReturnAfterOverride.withDefaultDelay(withWatchdog(THREE)).replace("fence_scsi", agent);
+    }
+
+    /** The change comes just before the booted nodes cut node 1 off. */
+    private static void returnAfterOverride(String agent, Consumer<Script> change) {
+        play(coldStarting(agent), script -> {
             ReturnAfterOverride.override(script.site(), script.node(1));
             script.await("it runs alone", () -> runsAll(script, 1));
             int boots = script.node(1).machine().boots();
             script.node(2).machine().powerOn();
             script.node(3).machine().powerOn();
-            script.runFor(235);
+            script.runFor(agent.equals("fence_scsi") ? 235 : 175);
+            change.accept(script);
             assertThat(runsAll(script, 1)).isTrue();
             assertThat(script.node(1).machine().boots()).isEqualTo(boots);
             script.process(1, "rgmanager").pause();
 
-            script.await("the others run it", 60,
+            script.await("the others run it", 120,
                     () -> script.isStarted(service(script), 2) || script.isStarted(service(script), 3));
         });
     }

@@ -8,6 +8,7 @@ import org.quorate.cman.core.state.MembershipEvent.Access;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
@@ -22,6 +23,8 @@ public final class AccessQueries {
     private final Consumer<MembershipEvent> eventQueue;
     /** Why the last query had no answer. Only one runs at a time. */
     private volatile List<String> logged = List.of();
+    /** Whether the agents of the first method have ever offered a status. */
+    private volatile boolean offersStatus;
 
     public AccessQueries(Paths paths, String node, Consumer<MembershipEvent> eventQueue) {
         this.paths = paths;
@@ -50,6 +53,9 @@ public final class AccessQueries {
         var reasons = new ArrayList<String>();
         for (var method : methods) {
             var answers = check.ask(method);
+            if (states.isEmpty() && isNeverUsedAtStart(answers)) {
+                return Access.KEPT;
+            }
             answers.stream().filter(answer -> !answer.isKnown()).forEach(answer -> reasons.add(answer.why()));
             states.add(StatusCheck.together(answers));
         }
@@ -61,5 +67,11 @@ public final class AccessQueries {
             return Access.LOST;
         }
         return states.stream().allMatch(State.ON::equals) ? Access.KEPT : Access.UNKNOWN;
+    }
+
+    /** Booted nodes cut off only a node whose first method has said "on", which a site's script may never do. */
+    private boolean isNeverUsedAtStart(List<Answer> first) {
+        offersStatus |= first.stream().anyMatch(one -> one.state() != State.UNASKED || one.device().leavesRunning());
+        return !offersStatus;
     }
 }

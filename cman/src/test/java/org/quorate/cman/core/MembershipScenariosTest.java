@@ -31,6 +31,7 @@ import org.quorate.cman.core.quorum.StorageFencing;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingText;
+import org.quorate.config.AccessGuard;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.time.Moment;
@@ -250,7 +251,8 @@ class MembershipScenariosTest {
         private StorageFencing storage(List<ConfiguredNode> nodes, boolean twoNode) {
             var names = nodes.stream().map(ConfiguredNode::name).toList();
             return !given.containsKey("storage") ? StorageFencing.NONE : new StorageFencing(names,
-                    List.of(new FenceMethod("disks", List.of())), twoNode, twoNode ? List.of() : names);
+                    List.of(new FenceMethod("disks", List.of())), twoNode, names.stream().filter(_ -> !twoNode)
+                            .collect(Collectors.toMap(name -> name, _ -> AccessGuard.KEY)));
         }
 
         /** The usual nodes, or those that are given as {@code names=node1,node4}: the second has number 2 then. */

@@ -125,7 +125,8 @@ public final class FenceDomain {
             case DevicesChecked(var orders) -> times.checked(orders);
             case MethodTimed(var time) -> times.timed(view.policy(), time, todo);
             case MethodChecked check -> confirmed.checked(view, check, todo);
-            case Recalled(var cutUnheard, var devices, var measured) -> {
+            case Recalled(var cutUnheard, var devices, var measured, var unheard) -> {
+                coldStart.recalled(unheard);
                 times.recalled(measured);
                 heardNodes.recalled(cutUnheard);
                 confirmed.recalled(devices);
@@ -150,7 +151,7 @@ public final class FenceDomain {
         victims.advance(view, claims, now, todo);
         manual.advance(view, claims, todo);
         overrides.advance(view, victims, now, todo);
-        return coldStart.withUnheard(todo);
+        return coldStart.withUnheard(view, todo);
     }
 
     private void install(Epoch epoch, Moment now, List<FenceEffect> todo) {
@@ -259,7 +260,7 @@ public final class FenceDomain {
         } else {
             victims.releasedElsewhere(view, from, release, now, todo);
         }
-        victims.keyRemovalTried(view, release);
+        victims.cutTried(view, release);
         if (release.success()) {
             manual.settled(release.node(), "agent", todo);
         }
@@ -286,6 +287,7 @@ public final class FenceDomain {
                 todo.add(new Silent(view.nameOf(hanging), HangDetector.silence(view.policy())));
                 view.silent().add(hanging);
                 claims.drop(hanging);
+                coldStart.lost(hanging);
             });
         }
     }
@@ -304,6 +306,7 @@ public final class FenceDomain {
         boolean won = claims.hear(from, node, turn);
         if (won) {
             victims.workedOn(node, now, todo);
+            coldStart.claimed(view, node, from);
         }
         if (!from.equals(view.self())) {
             return;

@@ -111,7 +111,7 @@ final class VictimProgress {
 
     /** Whether cutting its storage can help to settle it. */
     boolean mayCutStorage(DomainView view) {
-        return view.mayCutStorage() || known && view.startsByKey();
+        return view.mayCutStorage() || known && view.startsByCut();
     }
 
     /** The first method after this one that can still achieve something. */

@@ -429,10 +429,10 @@ final class Victims {
                 .filter(since -> !now.isBefore(since.plus(Overrides.LONGEST_TRY))).isPresent();
     }
 
-    /** fence_node removes a key without telling cmand, so this node must repeat that to end the wait of a start. */
-    void keyRemovalTried(DomainView view, Release release) {
+    /** fence_node cuts off storage without telling cmand, so this node must repeat that to end the wait of a start. */
+    void cutTried(DomainView view, Release release) {
         var progress = progressByVictim.get(release.node());
-        if (progress != null && release.through() > 0 && view.startsByKey() && progress.mayCutStorage(view)) {
+        if (progress != null && release.through() > 0 && view.startsByCut() && progress.mayCutStorage(view)) {
             progress.hurry();
         }
     }

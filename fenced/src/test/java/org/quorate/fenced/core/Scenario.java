@@ -23,6 +23,7 @@ import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
+import org.quorate.config.AccessGuard;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
@@ -156,7 +157,8 @@ final class Scenario {
             IntStream.rangeClosed(listens ? 2 : 1, methods).forEach(level -> switching.put(level, plug(first, level)));
             nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, words.containsKey("suspends"),
                     listens, switching, ids(words, "storage").stream().map(NodeId::number).toList(),
-                    words.containsKey("follows_key"), words.containsKey("suspends")));
+                    Optional.of(AccessGuard.KEY).filter(_ -> words.containsKey("follows_key")),
+                    words.containsKey("suspends")));
         }
         var written = words.getOrDefault("race_delay", "5000");
         return new FencePolicy(millis(words, "post_join_delay", "6000"), words.containsKey("spares_powered"),
@@ -210,7 +212,8 @@ final class Scenario {
             case "recalled" -> {
                 var confirmed = new TreeMap<NodeName, String>();
                 ids(words(text), "confirmed").forEach(id -> confirmed.put(name(id.toString()), PLUG));
-                yield List.of(new FenceEvent.Recalled((int) second, confirmed, List.of()));
+                yield List.of(new FenceEvent.Recalled((int) second, confirmed, List.of(),
+                        ids(words(text), "unheard").stream().map(id -> name(id.toString())).toList()));
             }
             case "again" -> List.of(new FenceEvent.Acknowledged(second, new NodeName(w[2]), w[4],
                     Long.parseLong(w[6])));

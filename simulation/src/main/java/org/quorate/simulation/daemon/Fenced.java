@@ -15,6 +15,7 @@ import org.quorate.api.cman.Epoch;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
 import org.quorate.api.fence.FenceReply;
+import org.quorate.config.fence.FenceMethod;
 import org.quorate.fenced.core.FenceDomain;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -73,7 +74,7 @@ final class Fenced {
 
     private FenceEvent.Recalled stored() {
         return (FenceEvent.Recalled) node.machine().disk()
-                .getOrDefault(MEMORY, new FenceEvent.Recalled(0, new TreeMap<>(), List.of()));
+                .getOrDefault(MEMORY, new FenceEvent.Recalled(0, new TreeMap<>(), List.of(), List.of()));
     }
 
     /** Reads the cluster.conf that is in force on its node then. */
@@ -218,9 +219,10 @@ final class Fenced {
             method.filter(_ -> result.success() && result.cutRunning()).ifPresent(timed -> on(new FenceEvent
                     .MethodTimed(new MethodTime(run.victim().name(), timed, began.until(node.now()).toMillis()))));
         };
-        agents.put(run.attempt(), cutsStorage(run.victim(), run.level())
-                ? node.site().reservations().remove(process, target, ended)
-                : node.site().fences().run(process, order, result -> witness(run.victim(), method, result, ended)));
+        agents.put(run.attempt(), storageMethod(run.victim(), run.level())
+                .map(storage -> node.site().reservations().remove(process, storage, target, ended))
+                .orElseGet(() -> node.site().fences().run(process, order,
+                        result -> witness(run.victim(), method, result, ended))));
     }
 
     /** A success fails after all if the victim's old cmand outlasts it. */
@@ -237,15 +239,15 @@ final class Fenced {
         });
     }
 
-    private boolean cutsStorage(NodeName victim, int level) {
+    private Optional<FenceMethod> storageMethod(NodeName victim, int level) {
         return node.config().node(victim.name()).stream().flatMap(one -> one.methods().stream()).skip(level - 1L)
-                .limit(1).anyMatch(Reservations::areUsedBy);
+                .limit(1).filter(Reservations::areUsedBy).findAny();
     }
 
     /** The status query of a node's first method. */
     private void ask(NodeName other, Consumer<Power> answer) {
         var machine = node.site().machineOf(other);
-        if (cutsStorage(other, 1)) {
+        if (storageMethod(other, 1).isPresent()) {
             node.site().reservations().ask(process, machine, present -> answer.accept(present ? Power.ON : Power.OFF),
                     () -> answer.accept(Power.UNKNOWN));
         } else {
@@ -254,7 +256,7 @@ final class Fenced {
     }
 
     private void store(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times) {
-        node.machine().disk().put(MEMORY, new FenceEvent.Recalled(cutUnheard, confirmed, times));
+        node.machine().disk().put(MEMORY, new FenceEvent.Recalled(cutUnheard, confirmed, times, stored().unheard()));
     }
 
     private void carryOut(FenceEffect effect) {
@@ -269,6 +271,8 @@ final class Fenced {
             case FenceEffect.Remember(var count) -> store(count, stored().confirmed(), stored().times());
             case FenceEffect.RememberDevices(var confirmed) ->
                     store(stored().cutUnheard(), confirmed, stored().times());
+            case FenceEffect.RememberUnheard(var unheard) -> node.machine().disk().put(MEMORY,
+                    new FenceEvent.Recalled(stored().cutUnheard(), stored().confirmed(), stored().times(), unheard));
             case FenceEffect.RememberTimes(var times) -> store(stored().cutUnheard(), stored().confirmed(), times);
             case FenceEffect.StopMethod stop -> {
                 var agent = agents.remove(stop.attempt());

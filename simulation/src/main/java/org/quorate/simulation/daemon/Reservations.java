@@ -10,7 +10,10 @@ import org.quorate.config.fence.FenceMethod;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 
-/** The nodes' keys on the shared disks, and {@code fence_scsi}, which removes one and leaves its machine running. */
+/**
+ * The nodes' keys on the shared disks, and {@code fence_scsi}, which removes one and leaves its machine running. The
+ * ports of a SAN switch are the same, except that the switch obeys any node.
+ */
 public final class Reservations {
     private static final Duration QUICKEST = Duration.ofMillis(20);
     private static final Duration SLOWEST = Duration.ofMillis(200);
@@ -35,7 +38,11 @@ public final class Reservations {
     }
 
     static boolean areUsedBy(FenceMethod method) {
-        return method.devices().stream().anyMatch(device -> device.agent().equals("fence_scsi"));
+        return isSwitch(method) || method.devices().stream().anyMatch(device -> device.agent().equals("fence_scsi"));
+    }
+
+    private static boolean isSwitch(FenceMethod method) {
+        return method.devices().stream().anyMatch(device -> device.agent().equals("fence_brocade"));
     }
 
     public void breakRule(BrokenRule rule) {
@@ -62,11 +69,12 @@ public final class Reservations {
     }
 
     /** Runs the agent. The disks obey only a node that has its own key. */
-    SimulatedProcess remove(SimulatedProcess by, NodeId victim, Consumer<FenceDevices.Result> result) {
+    SimulatedProcess remove(SimulatedProcess by, FenceMethod method, NodeId victim,
+            Consumer<FenceDevices.Result> result) {
         var self = by.machine().id();
         var agent = by.machine().start("fence-agent");
         later(agent, () -> {
-            if (!unreachableFrom.contains(self) && hasKey(self) && removed.add(victim)) {
+            if (!unreachableFrom.contains(self) && (isSwitch(method) || hasKey(self)) && removed.add(victim)) {
                 world.trace().say("disks", "the key of " + world.machine(victim) + " is removed by " + by.machine());
             }
             later(agent, () -> {

@@ -14,14 +14,14 @@ import org.quorate.time.Moment;
 
 /**
  * A node that has just booted does not fence one that has had power ever since: one of two nodes never does, and a
- * majority not within four minutes. It holds for clusters that leave post_join_delay unset, and without fence_node.
+ * majority not within four minutes, or three if it only closes a port of a SAN switch. It holds for clusters that leave
+ * post_join_delay unset, and without fence_node.
  */
 public final class BootedNodesWait implements Invariant {
-    private static final Duration LEAST_WAIT = Duration.ofMinutes(4);
-
     /** The nodes whose cmand has been neither in a running cluster nor under an override since it started. */
     private final SortedMap<NodeId, Booted> booted = new TreeMap<>();
     private final boolean twoNode;
+    private final Duration leastWait;
     private World world;
     /** A violation that the next event reports. */
     private Optional<String> broken = Optional.empty();
@@ -34,7 +34,8 @@ public final class BootedNodesWait implements Invariant {
      */
     private record Booted(Moment since, SortedSet<NodeId> powered) {}
 
-    public BootedNodesWait(boolean twoNode) {
+    public BootedNodesWait(boolean twoNode, boolean onlySwitch) {
+        leastWait = Duration.ofMinutes(onlySwitch ? 3 : 4);
         this.twoNode = twoNode;
     }
 
@@ -44,7 +45,7 @@ public final class BootedNodesWait implements Invariant {
         world.whenFencing((by, victim) -> {
             var start = booted.get(by);
             if (start != null && start.powered().contains(victim)
-                    && (twoNode || world.time().now().isBefore(start.since().plus(LEAST_WAIT)))) {
+                    && (twoNode || world.time().now().isBefore(start.since().plus(leastWait)))) {
                 broken = Optional.of("node " + by + " has just booted, and fences node " + victim
                         + ", which has power");
             }

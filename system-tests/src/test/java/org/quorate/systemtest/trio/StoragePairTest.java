@@ -48,7 +48,8 @@ class StoragePairTest {
             second.run(Duration.ofMinutes(2), "quorate", "start", "amcluster2").text();
 
             assertThat(trio.at(1, "fence_node", "-S", "amcluster2").success()).as("it has its key").isTrue();
-            assertThat(trio.at(2, "cat", "/var/log/cluster/cmand.log").text()).doesNotContain("no longer have its key");
+            assertThat(trio.at(2, "cat", "/var/log/cluster/cmand.log").text())
+                    .doesNotContain("no longer has its access");
         }
     }
 
@@ -67,7 +68,7 @@ class StoragePairTest {
         assertThat(trio.where("work:db")).containsExactly(1);
         assertThat(trio.pid("work:web")).isEqualTo(web);
         assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("amcluster2 is fenced (watchdog");
-        assertThat(trio.at(2, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer have its key");
+        assertThat(trio.at(2, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer has its access");
 
         trio.blade(2).links(Links.BOTH);
 

@@ -38,7 +38,7 @@ class StorageTrioTest {
                         .until(() -> trio.where("work:db").contains(2));
 
                 Violations.assertNone(trio.counter().twice());
-                assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer have its key");
+                assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer has its access");
                 assertThat(waiting).contains("its fencing waits about 240 s", "quorate node fence amcluster1")
                         .doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
             } finally {

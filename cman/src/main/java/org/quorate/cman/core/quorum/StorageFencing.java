@@ -1,8 +1,11 @@
 package org.quorate.cman.core.quorum;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Optional;
 import org.quorate.api.cman.NodeName;
+import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
@@ -13,32 +16,38 @@ import org.quorate.fencing.ReservationKey;
  * The fence methods of cluster.conf that cut a node off and leave it running.
  *
  * @param nodes       those that have such a method
- * @param own         this node's methods of that kind, if all of them remove a key; otherwise empty
+ * @param own         this node's methods of that kind, if it is to ask them for its access; otherwise empty
  * @param decidesRace whether the disks decide which node of a split pair goes on
- * @param followKey   the nodes whose watchdog {@linkplain WatchdogConfig#followsKeyOf follows their key}
+ * @param guards      of the nodes that have one
  */
 public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolean decidesRace,
-        List<NodeName> followKey) {
+        Map<NodeName, AccessGuard> guards) {
     /** No node has such a method. */
-    public static final StorageFencing NONE = new StorageFencing(List.of(), List.of(), false, List.of());
+    public static final StorageFencing NONE = new StorageFencing(List.of(), List.of(), false, Map.of());
 
     public StorageFencing {
         nodes = List.copyOf(nodes);
         own = List.copyOf(own);
-        followKey = List.copyOf(followKey);
+        guards = Map.copyOf(guards);
     }
 
     /** As cluster.conf has it for one of its nodes. */
     public static StorageFencing of(ClusterConfig config, NodeConfig self) {
         var own = ReservationKey.complete(config).stream()
-                .filter(node -> node.name().equals(self.name()) && node.isFencedByReservations())
+                .filter(node -> node.name().equals(self.name()))
+                .filter(node -> node.isFencedByReservations() || AccessGuard.of(node, config).isPresent())
                 .flatMap(node -> node.storageMethods().stream()).toList();
-        return new StorageFencing(names(config, node -> !node.storageMethods().isEmpty()), own,
-                !own.isEmpty() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(),
-                names(config, node -> WatchdogConfig.followsKeyOf(node, config)));
+        var guards = new HashMap<NodeName, AccessGuard>();
+        config.nodes().forEach(node ->
+                AccessGuard.of(node, config).ifPresent(guard -> guards.put(new NodeName(node.name()), guard)));
+        var nodes = config.nodes().stream().filter(node -> !node.storageMethods().isEmpty())
+                .map(node -> new NodeName(node.name())).toList();
+        return new StorageFencing(nodes, own,
+                !own.isEmpty() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(), guards);
     }
 
-    private static List<NodeName> names(ClusterConfig config, Predicate<NodeConfig> wanted) {
-        return config.nodes().stream().filter(wanted).map(node -> new NodeName(node.name())).toList();
+    /** The guard of a node, if it has one. */
+    public Optional<AccessGuard> guardOf(NodeName node) {
+        return Optional.ofNullable(guards.get(node));
     }
 }

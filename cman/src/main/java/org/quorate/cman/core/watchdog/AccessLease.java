@@ -8,12 +8,15 @@ import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.config.AccessGuard;
 import org.quorate.time.Moment;
 
 /**
- * The confirmations that a node gets from its disks. They confirm it while they have its key, so another node ends this
- * lease by fencing it. A node of a pair takes them in place of those of a silent peer. A node that has taken over with
- * a minority needs them besides the votes, because the absent nodes may boot and fence it.
+ * The confirmations that a node gets from its disks. They confirm it while they have its key, or while its port of a
+ * switch is open, so another node ends this lease by fencing it.
+ *
+ * <p>A node of a pair takes them in place of those of a silent peer. A node that has taken over with a minority
+ * needs them besides the votes, because the absent nodes may boot and fence it.
  *
  * <p>The key may also have been removed just before this node met the others again. So it is in doubt after a time
  * without quorum or as a victim, and in a pair after each change of the members, until the disks have confirmed it.
@@ -70,7 +73,7 @@ public final class AccessLease {
 
     /** Whether the installed record may stem from a takeover of which absent nodes have not heard. */
     boolean guardsTakeover() {
-        return me.settings().storage().followKey().contains(me.self().name()) && me.voting().installed()
+        return guard().isPresent() && me.voting().installed()
                 .filter(record -> tookOver || !record.notes().excluded().isEmpty()).isPresent();
     }
 
@@ -93,7 +96,8 @@ public final class AccessLease {
 
     /** Asks the disks, unless they were asked lately. */
     List<MembershipEffect> renew(Duration lease, Moment now) {
-        if (asking || asked.filter(last -> now.isBefore(last.plus(lease.dividedBy(QUESTIONS)))).isPresent()) {
+        var pause = (confirmed.equals(asked) && !isInDoubt(lease) ? span(lease) : lease).dividedBy(QUESTIONS);
+        if (asking || asked.filter(last -> now.isBefore(last.plus(pause))).isPresent()) {
             return List.of();
         }
         asking = true;
@@ -109,7 +113,16 @@ public final class AccessLease {
     }
 
     boolean holds(Duration lease, Moment now) {
-        return confirmed.filter(last -> now.isBefore(last.plus(lease))).isPresent();
+        return confirmed.filter(last -> now.isBefore(last.plus(span(lease)))).isPresent();
+    }
+
+    /** How long a confirmation counts. */
+    private Duration span(Duration lease) {
+        return guard().map(guard -> guard.lease(lease)).orElse(lease);
+    }
+
+    private Optional<AccessGuard> guard() {
+        return me.settings().storage().guardOf(me.self().name());
     }
 
     /** Whether the disks have confirmed a question that was asked after this moment. */

@@ -95,17 +95,18 @@ public final class ResetWaits {
         }
     }
 
-    /** What the only victim of a takeover has promised to do once its key is gone. */
+    /** What the only victim of a takeover has promised to do once it is cut off. */
     private SelfFencing promiseOf(NodeName victim, Agreement agreement) {
         if (agreement.takeover().kind() == Takeover.Kind.RACE && me.settings().storage().decidesRace()) {
             return agreement.history().watchdogOf(victim);
         }
-        if (!me.settings().storage().followKey().contains(victim) || !agreement.isStartOfMajority()) {
+        var guard = me.settings().storage().guardOf(victim);
+        if (guard.isEmpty() || !agreement.isStartOfMajority()) {
             return SelfFencing.NONE;
         }
         // It may have restarted and taken over since these records, with terms that they do not have.
         var config = me.settings().watchdog().orElseThrow();
-        var longest = new SelfFencing(config.lease().toMillis(),
+        var longest = new SelfFencing(guard.get().lease(config.lease()).toMillis(),
                 Math.max(config.timeout().toMillis(), WatchdogConfig.LONGEST_ROUNDED.toMillis()));
         boolean recorded = agreement.history().all().flatMap(VotingRecord::holders)
                 .anyMatch(holder -> holder.name().equals(victim));

@@ -216,7 +216,7 @@ public final class WatchdogGuard {
         boolean lost = told == MembershipEvent.Access.LOST
                 && (access.wasAskedInDoubt() || terms.isPromised() && !confirmations.holdByVotes(lease(), now));
         return lost ? List.of(new MembershipEffect.Die(Ground.REMOVED,
-                "this node was apart from the others, and the shared disks no longer have its key")) : List.of();
+                "this node was apart from the others, and no longer has its access to the shared disks")) : List.of();
     }
 
     private List<MembershipEffect> renew(Moment now) {

@@ -94,10 +94,10 @@ public record DomainView(NodeId self, FencePolicy policy, Epoch epoch, SortedSet
                 || epoch.takeover().kind() == Kind.RACE && policy.twoNode() && policy.watchdog();
     }
 
-    /** Whether booted nodes lack just one node, which its watchdog resets once they have removed its key. */
-    public boolean startsByKey() {
+    /** Whether booted nodes lack just one node, which its watchdog resets once they have cut off its storage. */
+    public boolean startsByCut() {
         return epoch.takeover().kind() == Kind.STARTUP && epoch.victims().size() == 1
-                && policy.node(epoch.victims().getFirst().name()).filter(FencePolicy.Node::followsKey).isPresent();
+                && policy.node(epoch.victims().getFirst().name()).flatMap(FencePolicy.Node::guard).isPresent();
     }
 
     /** Whether a victim is fenced already, and is listed only until the takeover's other victims are. */

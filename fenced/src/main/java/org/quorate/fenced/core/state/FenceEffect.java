@@ -154,6 +154,18 @@ public sealed interface FenceEffect {
         }
     }
 
+    /** Store the nodes that may have been running when an unfinished start of the cluster began to fence them. */
+    record RememberUnheard(List<NodeName> nodes) implements FenceEffect {
+        public RememberUnheard {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public String line() {
+            return "recording who may have been running before its fencing: " + nodes;
+        }
+    }
+
     /** Keep this over the node's next start, before anything that comes after it; see {@link FenceEvent.Recalled}. */
     record Remember(int cutUnheard) implements FenceEffect {
         @Override

@@ -97,12 +97,13 @@ public sealed interface FenceEvent {
     record MethodChecked(NodeName node, String method, Power power) implements FenceEvent {}
 
     /**
-     * What {@link FenceEffect.Remember}, {@link FenceEffect.RememberDevices} and {@link FenceEffect.RememberTimes}
-     * stored; comes before all else.
+     * What {@link FenceEffect.Remember}, {@link FenceEffect.RememberDevices}, {@link FenceEffect.RememberTimes} and
+     * {@link FenceEffect.RememberUnheard} stored; comes before all else.
      */
-    record Recalled(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times)
-            implements FenceEvent {
+    record Recalled(int cutUnheard, SortedMap<NodeName, String> confirmed, List<MethodTime> times,
+            List<NodeName> unheard) implements FenceEvent {
         public Recalled {
+            unheard = List.copyOf(unheard);
             confirmed = Collections.unmodifiableSortedMap(new TreeMap<>(confirmed));
             times = List.copyOf(times);
         }

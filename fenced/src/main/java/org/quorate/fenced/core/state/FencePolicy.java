@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.api.cman.NodeId;
 import org.quorate.api.cman.NodeName;
+import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
@@ -75,12 +76,12 @@ public record FencePolicy(
      * @param listensFirst     whether that method switches nothing, as fence_kdump
      * @param switching        the fingerprint of each method that switches the node, by its number from 1
      * @param storage          the numbers of the methods that leave the node running
-     * @param followsKey       whether its watchdog {@linkplain WatchdogConfig#followsKeyOf follows its key}
+     * @param guard            what its watchdog follows after an override, if it has only storage methods
      * @param resumable        whether one of its methods resumes it if it is suspended
      */
     public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended,
             boolean listensFirst, SortedMap<Integer, String> switching, List<Integer> storage,
-            boolean followsKey, boolean resumable) {
+            Optional<AccessGuard> guard, boolean resumable) {
         public Node {
             storage = List.copyOf(storage);
             switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
@@ -104,7 +105,7 @@ public record FencePolicy(
                     first.map(FenceMethod::fingerprint).orElse(""),
                     first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff),
                     first.filter(FenceMethod::onlyListens).isPresent(), switching, storage,
-                    WatchdogConfig.followsKeyOf(node, config), node.methods().stream()
+                    AccessGuard.of(node, config), node.methods().stream()
                             .flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff));
         }
     }
