@@ -22,6 +22,7 @@ import org.quorate.api.cman.Takeover;
 import org.quorate.api.cman.Victim;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
+import org.quorate.wire.internal.UnheardNode;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
@@ -65,6 +66,7 @@ final class FakeCmand implements FrameServer.Handler<CmanRequest, CmanReply, Cma
                 groups.remove(group);
                 install(List.of());
             }
+            case CmanRequest.Send send when send.group().equals(UnheardNode.GROUP) -> asked.add(request);
             case CmanRequest.Send(var group, var inEpoch, _, var payload) -> {
                 if (inEpoch == epoch) {
                     tell(new CmanEvent.Delivered(group, epoch, new NodeId(1), payload));

@@ -41,6 +41,7 @@ import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
+import org.quorate.wire.internal.UnheardNode;
 import org.slf4j.LoggerFactory;
 
 /** The daemon as it is started, on its real socket, with real agents, against a cmand that does as it is told. */
@@ -242,6 +243,17 @@ class FencedTest {
         assertThat(Files.readAllLines(trace("fence_first.told"))).endsWith("off").doesNotContain("on", "reboot");
         await().atMost(Duration.ofSeconds(10)).until(() -> !new FenceMemory(paths).recall().confirmed().isEmpty());
         assertThat(new FenceMemory(paths).recall().confirmed()).containsOnlyKeys(new NodeName("node2"));
+    }
+
+    @Test
+    void namesTheNodeWhoseFencingItsLastBootHasBegun() throws Exception {
+        Files.writeString(Files.createDirectories(paths.stateFolder()).resolve("fenced.unheard"), "format 1\nnode2\n");
+        cmand.takeOver(Kind.STARTUP, false);
+
+        start();
+
+        assertThat(asked()).isInstanceOfSatisfying(CmanRequest.Send.class,
+                send -> assertThat(UnheardNode.read(send.payload())).contains(new UnheardNode(new NodeId(2))));
     }
 
     @Test

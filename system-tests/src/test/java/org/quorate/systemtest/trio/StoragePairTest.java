@@ -90,6 +90,6 @@ class StoragePairTest {
     }
 
     private static void prepare(Path disk) throws IOException {
-        StorageSite.prepare(disk, 2);
+        StorageSite.prepare(disk, 2, "fence_scsi");
     }
 }

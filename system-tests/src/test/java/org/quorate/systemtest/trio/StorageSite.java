@@ -13,15 +13,16 @@ import org.quorate.demo.site.Output;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Build;
 
-/** A cluster as {@code quorate setup -a fence_scsi} writes it, with a stand-in for the agent, and two services. */
+/** A cluster as {@code quorate setup} writes it for a storage agent, with a stand-in for that, and two services. */
 final class StorageSite {
-    /** Keeps the keys as files that all blades share. Like a disk, it obeys only a node that has its own key. */
+    /** Keeps keys or ports as files that all blades share. Like a disk, it obeys only a node that has its own. */
     private static final String AGENT = """
             #!/bin/sh
             input=action=metadata
             [ $# != 0 ] || input=$(cat)
             told() { echo "$input" | sed -n "s/^$1=//p" | tail -n 1; }
             key=/srv/shared/key.$(told key)
+            [ -n "$(told key)" ] || key=$key$(told nodename)
             case $(told action) in
                 metadata) echo '<resource-agent><parameters><parameter name="action"><content default="off"/>\
             </parameter><parameter name="key"/></parameters><actions><action name="status"/><action name="off"/>\
@@ -43,11 +44,11 @@ final class StorageSite {
     private StorageSite() {}
 
     /** Changes the files of the blades so that so many of them form the cluster. */
-    static void prepare(Path disk, int nodes) throws IOException {
+    static void prepare(Path disk, int nodes, String agent) throws IOException {
         BladeWatchdog.addTo(disk);
-        Files.setPosixFilePermissions(Files.writeString(disk.resolve("usr/sbin/fence_scsi"), AGENT),
+        Files.setPosixFilePermissions(Files.writeString(disk.resolve("usr/sbin/" + agent), AGENT),
                 PosixFilePermissions.fromString("rwxr-xr-x"));
-        var setup = Stream.of(Build.TREE + "/usr/sbin/quorate", "setup", "--print", "-a", "fence_scsi", "trio");
+        var setup = Stream.of(Build.TREE + "/usr/sbin/quorate", "setup", "--print", "-a", agent, "trio");
         var names = IntStream.rangeClosed(1, nodes).mapToObj(node -> "amcluster" + node);
         String conf = Output.of(Duration.ofSeconds(60), Stream.concat(setup, names).toList()).text();
         assertThat(conf).contains("/dev/watchdog");

@@ -7,24 +7,27 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.BladeWatchdog;
 import org.quorate.systemtest.kit.Polling;
 import org.quorate.systemtest.kit.Violations;
 
-/** Three nodes as {@code quorate setup -a fence_scsi} writes them. The logs are in {@code target/storage-trio}. */
+/** Three nodes as {@code quorate setup} writes them for storage fencing. Logs: {@code target/storage-trio}. */
 @Tag("installed")
 @Tag("nightly")
 @Tag("part-trio")
 class StorageTrioTest {
     private static final List<Integer> OTHERS = List.of(2, 3);
 
-    @Test
-    void aBootedMajorityEndsTheNodeThatWentOnAloneAndStarts(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"fence_scsi, 240", "fence_brocade, 180"})
+    void aBootedMajorityEndsTheNodeThatWentOnAloneAndStarts(String agent, int spared, @TempDir Path folder)
+            throws IOException {
         BladeWatchdog.require();
-        try (var trio = Trio.boot(folder, disk -> StorageSite.prepare(disk, 3))) {
+        try (var trio = Trio.boot(folder, disk -> StorageSite.prepare(disk, 3, agent))) {
             try {
                 goOnAlone(trio);
                 trio.blade(1).links(Links.NONE);
@@ -39,7 +42,7 @@ class StorageTrioTest {
 
                 Violations.assertNone(trio.counter().twice());
                 assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer has its access");
-                assertThat(waiting).contains("its fencing waits about 240 s", "quorate node fence amcluster1")
+                assertThat(waiting).contains("its fencing waits about " + spared + " s", "quorate node fence amcluster1")
                         .doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
             } finally {
                 trio.report(Path.of("target", "storage-trio"));

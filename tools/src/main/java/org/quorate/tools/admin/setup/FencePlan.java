@@ -54,8 +54,9 @@ record FencePlan(List<Device> devices, List<List<Device>> methods) {
             return !kindOf(agent).leavesRunning() && !kindOf(agent).switchesPower() && metadata.onlyCutsAccess();
         }
 
+        /** A fenced node would return with its key removed, or its port closed. */
         private boolean needsUnfencing() {
-            return kindOf(agent).needsUnfencing() || isUnknownStorage();
+            return kindOf(agent).leavesRunning() || isUnknownStorage();
         }
 
         private boolean onlyListens() {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.fencing.AgentMetadata;
@@ -31,6 +32,17 @@ class ClusterPlanTest {
     void aMethodThatLeavesANodeRunningGetsAWatchdog(String nodes, String agent, boolean watchdog) throws IOException {
         assertThat(WatchdogConfig.of(ClusterConfig.read(fencedBy(agent, nodes)).orRefuse("plan")).isPresent())
                 .isEqualTo(watchdog);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fence_scsi, KEY", "fence_brocade, PORT"})
+    void aStorageAgentUnfencesItsNodeAndLetsAMajorityStart(String agent, AccessGuard guard) throws IOException {
+        var config = ClusterConfig.read(fencedBy(agent, "a b c")).orRefuse("plan");
+
+        assertThat(config.nodes()).allSatisfy(node -> {
+            assertThat(node.unfence()).singleElement().returns(Optional.of("on"), use -> use.setting("action"));
+            assertThat(AccessGuard.of(node, config)).contains(guard);
+        });
     }
 
     @Test
