@@ -2,6 +2,7 @@ package org.quorate.config;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.network.AltName;
@@ -55,17 +56,23 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
                 && method.devices().stream().allMatch(device -> device.isHeuristic() || device.onlyCutsAccess(unfence));
     }
 
+    /** Whether it has storage methods, and undoes all of them at each start. */
+    public boolean unfencesItself() {
+        return !storageMethods().isEmpty() && storageDevices().allMatch(device -> device.isAmong(unfence));
+    }
+
     /** Whether it has storage methods, and all of them remove a key that it registers at each start. */
     public boolean isFencedByReservations() {
-        return !storageMethods().isEmpty() && storageMethods().stream().flatMap(method -> method.devices().stream())
-                .allMatch(device -> device.needsUnfencing() && device.isAmong(unfence));
+        return unfencesItself() && storageDevices().allMatch(FenceDevice::needsUnfencing);
     }
 
     /** Whether the only way to fence it without a person is to cut off an access that it restores at each start. */
     public boolean isFencedOnlyByStorage() {
-        return !storageMethods().isEmpty() && methods.stream().filter(FenceMethod::isAutomatic)
-                .flatMap(method -> method.devices().stream())
-                .allMatch(device -> device.onlyCutsAccess(unfence) && device.isAmong(unfence));
+        return unfencesItself() && methods.stream().filter(FenceMethod::isAutomatic).allMatch(this::isLeftRunningBy);
+    }
+
+    private Stream<FenceDevice> storageDevices() {
+        return storageMethods().stream().flatMap(method -> method.devices().stream());
     }
 
     /** Whether the file gives it a number. */

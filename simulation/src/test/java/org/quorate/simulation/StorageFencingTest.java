@@ -107,10 +107,10 @@ class StorageFencingTest {
         });
     }
 
-    @ParameterizedTest(name = "with watchdogs: {0}")
-    @ValueSource(booleans = {true, false})
-    void oneOfThreeThatLosesItsKeyAfterItsBootGetsItBack(boolean watchdog) {
-        play(watchdog ? withWatchdog(THREE) : THREE, script -> {
+    @ParameterizedTest(name = "{0}, with watchdogs: {1}")
+    @CsvSource({"fence_scsi, true", "fence_scsi, false", "fence_brocade, false"})
+    void oneOfThreeThatLosesItsKeyAfterItsBootGetsItBack(String agent, boolean watchdog) {
+        play((watchdog ? withWatchdog(THREE) : THREE).replace("fence_scsi", agent), script -> {
             var repair = script.site().reservations().disconnect(new NodeId(1));
             script.isolate(3);
             script.await("it is a victim", () -> script.epoch(1).isVictim(new NodeId(3)));

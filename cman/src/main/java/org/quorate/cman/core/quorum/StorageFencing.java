@@ -16,7 +16,7 @@ import org.quorate.fencing.ReservationKey;
  * The fence methods of cluster.conf that cut a node off and leave it running.
  *
  * @param nodes       those that have such a method
- * @param own         this node's methods of that kind, if it is to ask them for its access; otherwise empty
+ * @param own         this node's methods of that kind, if it undoes them all at each start; otherwise empty
  * @param decidesRace whether the disks decide which node of a split pair goes on
  * @param guards      of the nodes that have one
  */
@@ -34,8 +34,7 @@ public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolea
     /** As cluster.conf has it for one of its nodes. */
     public static StorageFencing of(ClusterConfig config, NodeConfig self) {
         var own = ReservationKey.complete(config).stream()
-                .filter(node -> node.name().equals(self.name()))
-                .filter(node -> node.isFencedByReservations() || AccessGuard.of(node, config).isPresent())
+                .filter(node -> node.name().equals(self.name()) && node.unfencesItself())
                 .flatMap(node -> node.storageMethods().stream()).toList();
         var guards = new HashMap<NodeName, AccessGuard>();
         config.nodes().forEach(node ->
@@ -43,7 +42,7 @@ public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolea
         var nodes = config.nodes().stream().filter(node -> !node.storageMethods().isEmpty())
                 .map(node -> new NodeName(node.name())).toList();
         return new StorageFencing(nodes, own,
-                !own.isEmpty() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(), guards);
+                self.isFencedByReservations() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(), guards);
     }
 
     /** The guard of a node, if it has one. */
