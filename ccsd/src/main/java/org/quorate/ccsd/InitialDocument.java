@@ -134,8 +134,8 @@ record InitialDocument(Document document, Basis basis, boolean onDisk) {
                 + " join a running cluster, ";
         if (!Files.exists(paths.authKey())) {
             throw new StartFailure(ExitStatus.BAD_CONFIGURATION,
-                    nothing + "run 'quorate node add' with this node's name on a member, or copy " + paths.authKey()
-                            + " from there, and ccsd fetches the rest");
+                    nothing + "run 'quorate node add' there with this node's name, or copy " + paths.authKey()
+                            + " from a member, and ccsd fetches the rest");
         }
         var peers = new PeerClient(PeerSockets.keyed(ThisNode.key(paths)), new Hello(Hello.PROTOCOL, "", "", "ccsd"),
                 InetAddress::getByName);

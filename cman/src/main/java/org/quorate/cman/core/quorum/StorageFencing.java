@@ -1,9 +1,10 @@
 package org.quorate.cman.core.quorum;
 
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.quorate.api.cman.NodeName;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
@@ -28,7 +29,7 @@ public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolea
     public StorageFencing {
         nodes = List.copyOf(nodes);
         own = List.copyOf(own);
-        guards = Map.copyOf(guards);
+        guards = Collections.unmodifiableSortedMap(new TreeMap<>(guards));
     }
 
     /** As cluster.conf has it for one of its nodes. */
@@ -36,7 +37,7 @@ public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolea
         var own = ReservationKey.complete(config).stream()
                 .filter(node -> node.name().equals(self.name()) && node.unfencesItself())
                 .flatMap(node -> node.storageMethods().stream()).toList();
-        var guards = new HashMap<NodeName, AccessGuard>();
+        var guards = new TreeMap<NodeName, AccessGuard>();
         config.nodes().forEach(node ->
                 AccessGuard.of(node, config).ifPresent(guard -> guards.put(new NodeName(node.name()), guard)));
         var nodes = config.nodes().stream().filter(node -> !node.storageMethods().isEmpty())
