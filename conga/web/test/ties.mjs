@@ -95,7 +95,10 @@ async function asksBeforeItStrandsTheFollower() {
   await press('Stop', dialog);
   assert.ok(await dialog.isVisible());
   assert.match(await state('pair'), /started/);
+  const sent = page.waitForRequest(/service-commands$/);
   await answer({ 'I accept that these services go down: app': true }, 'Stop');
+  const { consent, force } = (await sent).postDataJSON();
+  assert.deepEqual([consent, force], [['--override', 'service-down'], undefined]);
   await open('Services');
   await row(/app.*stopped/);
   await row(/pair.*disabled/);
