@@ -1,6 +1,7 @@
 package org.quorate.whatif;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.api.rgmanager.ServiceName;
@@ -15,15 +16,16 @@ import org.quorate.api.rgmanager.ServiceName;
  * @param pauses   those that begin or end
  * @param fails    whether one of the orders would fail; a remark says why
  * @param postponed the changes of the draft that wait for the end of a pause
- * @param hazards  the findings of probes and agents that stand against it
+ * @param risks    the sentences of its {@link #hazards}
  * @param losses   those of the databases that get another primary
+ * @param riskKinds the kind of each risk; apart from the sentences, since nodes of release 0.6.0 read and send those
  */
 public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks,
-        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<Hazard> hazards,
-        List<SwitchoverLoss> losses) {
-    /** A node of release 0.5.0 sends no losses, and one of 0.6.0 no hazards. */
+        String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks,
+        List<SwitchoverLoss> losses, List<Hazard.Kind> riskKinds) {
+    /** A node of release 0.5.0 sends no losses, and one of 0.6.0 no kinds. */
     public Preview {
-        hazards = hazards == null ? List.of() : hazards;
+        riskKinds = riskKinds == null ? List.of() : riskKinds;
         losses = losses == null ? List.of() : losses;
     }
 
@@ -36,7 +38,9 @@ public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services
             /** The agent of an instance has found that a switchover would break something. */
             UNREADY_INSTANCE,
             /** A paused service would run on without one that it needs. */
-            PAUSED_DEPENDENT
+            PAUSED_DEPENDENT,
+            /** The predictor is of release 0.6.0, and has not said which. */
+            UNNAMED
         }
     }
 
@@ -54,6 +58,14 @@ public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services
         }
     }
 
+    /** A preview with these hazards. */
+    public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown,
+            List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<Hazard> hazards,
+            List<SwitchoverLoss> losses) {
+        this(votes, services, remarks, unknown, pauses, fails, postponed, hazards.stream().map(Hazard::text).toList(),
+                losses, hazards.stream().map(Hazard::kind).toList());
+    }
+
     /** A preview in which no pause begins or ends, and no order fails. */
     public Preview(List<Prediction.Votes> votes, List<ServiceChange> services, List<String> remarks, String unknown) {
         this(votes, services, remarks, unknown, List.of(), false, List.of(), List.of(), List.of());
@@ -62,6 +74,12 @@ public record Preview(List<Prediction.Votes> votes, List<ServiceChange> services
     /** The preview of a plan that could not be rehearsed. */
     public static Preview unknown(String why) {
         return new Preview(List.of(), List.of(), List.of(), why);
+    }
+
+    /** The findings of probes and agents that stand against the plan. */
+    public List<Hazard> hazards() {
+        return IntStream.range(0, risks.size()).mapToObj(at ->
+                new Hazard(at < riskKinds.size() ? riskKinds.get(at) : Hazard.Kind.UNNAMED, risks.get(at))).toList();
     }
 
     /** The remarks, and a line for each change that waits. */

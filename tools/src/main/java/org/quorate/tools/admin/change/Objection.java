@@ -12,6 +12,7 @@ public record Objection(Key key, String text) {
             case STRAY_COPY -> Key.STRAY_COPY;
             case UNREADY_INSTANCE -> Key.UNREADY_INSTANCE;
             case PAUSED_DEPENDENT -> Key.PAUSED_DEPENDENT;
+            case UNNAMED -> Key.OLDER_RELEASE;
         }, hazard.text());
     }
 
@@ -59,6 +60,7 @@ public record Objection(Key key, String text) {
         FROZEN_FILES,
         OPEN_DRILL,
         UNPREDICTED,
+        OLDER_RELEASE,
         /** That rgmanager would not carry the order out. */
         FAILURE;
 

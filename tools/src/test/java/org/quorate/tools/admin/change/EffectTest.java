@@ -3,7 +3,9 @@ package org.quorate.tools.admin.change;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +16,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.whatif.Fate;
 import org.quorate.whatif.Outcome;
 import org.quorate.whatif.Prediction;
+import org.quorate.whatif.PredictorProcess;
 import org.quorate.whatif.Preview;
+import org.quorate.whatif.Preview.Hazard;
 import org.quorate.whatif.Remark;
 import org.quorate.whatif.Scenario;
 import org.quorate.whatif.Supervision;
@@ -116,5 +120,27 @@ class EffectTest {
 
     private static ServiceChange untouched(ServiceName service) {
         return new ServiceChange(service, ServiceChange.Kind.UNTOUCHED, 1, "", List.of());
+    }
+
+    /** The parts of a preview of release 0.6.0 that a command needs. */
+    record FormerPreview(List<ServiceChange> services, List<String> remarks, String unknown, List<String> pauses,
+            List<String> postponed, List<String> risks) {}
+
+    @Test
+    void eachHazardHasItsOwnKeyAndCrossesBetweenReleases() throws IOException {
+        var hazards = Stream.of(Hazard.Kind.STRAY_COPY, Hazard.Kind.UNREADY_INSTANCE, Hazard.Kind.PAUSED_DEPENDENT)
+                .map(kind -> new Hazard(kind, "a risk")).toList();
+        String sent = PredictorProcess.encode(
+                new Preview(List.of(), List.of(), List.of(), "", List.of(), false, List.of(), hazards, List.of()));
+        var former = PredictorProcess.decode(sent, FormerPreview.class);
+
+        assertThat(optionsFor(sent)).containsExactly("--override", "stray-copy,unready-instance,paused-dependent");
+        assertThat(former.risks()).containsExactly("a risk", "a risk", "a risk");
+        assertThat(optionsFor(PredictorProcess.encode(former))).containsExactly("--override", "older-release");
+    }
+
+    private static List<String> optionsFor(String preview) throws IOException {
+        var config = ClusterConfig.despiteErrors(ClusterFile.parse("<cluster/>".getBytes(UTF_8)).root().orElseThrow());
+        return Consent.optionsFor(Effect.of(PredictorProcess.decode(preview, Preview.class), config).allObjections());
     }
 }
