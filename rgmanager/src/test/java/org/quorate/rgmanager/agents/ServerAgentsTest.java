@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -126,14 +127,17 @@ class ServerAgentsTest extends ServerAgentFixture {
         assertThat(node.agent(type, "start", Map.of("name", "../x")).status()).isEqualTo(2);
     }
 
-    /** The stand-in needs four times the agent's limits for its start and for its stop. */
+    /** The stand-in needs three times the agent's limits for its start and for its stop. */
     @ParameterizedTest
     @CsvSource({"head -c 100000 /dev/zero > $0.data, true", "echo waiting, false"})
     void mysqlIsAwaitedWhileItMakesProgress(String work, boolean awaited) throws IOException {
-        var bin = Files.createDirectories(folder.resolve("stand-in/usr/sbin"));
+        var bin = standInsWithTheAgentsClock();
         Files.writeString(bin.resolve("mysqld"), """
                 #!/bin/bash
-                work() { for ((i = 0; i < 20; i++)); do %s; read -t 0.2 <> $0.fifo; done; }
+                work() {
+                    : > ${0%%/*}/sleep.ticks
+                    while mapfile t < ${0%%/*}/sleep.ticks; ((${#t[@]} < 60)); do %s; read -t 0.2 <> $0.fifo; done
+                }
                 mkfifo $0.fifo
                 trap 'work; : > $0.clean; exit' TERM
                 work
@@ -153,17 +157,18 @@ class ServerAgentsTest extends ServerAgentFixture {
         assertThat(Files.exists(bin.resolve("mysqld.clean"))).isEqualTo(awaited);
     }
 
-    /** As in PostgreSQL, a child in a session of its own writes the checkpoint. It needs four times the limit. */
+    /** As in PostgreSQL, a child in a session of its own writes the checkpoint. It needs three times the limit. */
     @ParameterizedTest
     @CsvSource({"printf %100000s > $0.data, true", "echo waiting, false"})
     void postgres8IsAwaitedWhileItsShutdownMakesProgress(String work, boolean awaited) throws IOException {
-        var bin = Files.createDirectories(folder.resolve("stand-in/usr/sbin"));
+        var bin = standInsWithTheAgentsClock();
         var data = Files.createDirectories(folder.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "99\n");
         Files.writeString(bin.resolve("postgres"), """
                 #!/usr/bin/env -S --default-signal=INT,QUIT bash
                 if [ "$1" = checkpoint ]; then
-                    for ((i = 0; i < 20; i++)); do %s; read -t 0.2 <> $0.fifo; done
+                    : > ${0%%/*}/sleep.ticks
+                    while mapfile t < ${0%%/*}/sleep.ticks; ((${#t[@]} < 60)); do %s; read -t 0.2 <> $0.fifo; done
                     exit
                 fi
                 mkfifo $0.fifo
@@ -181,6 +186,13 @@ class ServerAgentsTest extends ServerAgentFixture {
         assertThat(node.agent("postgres-8", "stop", attributes, "QUORATE_ROOT", root).status()).isZero();
 
         assertThat(Files.exists(bin.resolve("postgres.clean"))).isEqualTo(awaited);
+    }
+
+    /** The agents count a second as 20 sleeps, however slow the machine is. Each adds a line to sleep.ticks. */
+    private Path standInsWithTheAgentsClock() throws IOException {
+        var bin = Files.createDirectories(folder.resolve("stand-in/usr/sbin"));
+        Files.writeString(bin.resolve("sleep"), "#!/bin/sh\necho >> $0.ticks\nexec /bin/sleep $1\n");
+        return bin;
     }
 
     /** Runs functions that the agents share. */
