@@ -3,12 +3,15 @@ package org.quorate.postgres.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.postgres.core.proof.Commits;
 import org.quorate.postgres.core.proof.Comparison;
 import org.quorate.postgres.core.proof.Confirmations;
@@ -101,6 +104,31 @@ class WalReaderTest {
 
         assertThat(comparison.own()).isEqualTo(
                 List.of(new Comparison.Tail(1, own.commitsFrom(11), theirs.end() + 1, false)));
+    }
+
+    /** The primary has gone on to timeline 3, and has removed all WAL that the copy has. */
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # the primary's note | shared | because
+          same    | true  | one promotion has begun timeline 2 in both
+          another | false | two promotions have taken the same number and position
+          none    | false | nothing shows which promotion the primary descends from
+        """)
+    void aTimelineWhoseWalIsRemovedIsKnownByItsPromotion(String note, boolean shared, String because)
+            throws IOException {
+        var own = new WrittenWal(random(1)).append(5);
+        long start = own.end();
+        var stream = own.promote().append(10).commit().stream(new Timelines(2, new TreeMap<>(Map.of(1, start))));
+        String noted = NO_NOTES.completedFrom(stream).text().strip();
+        var removed = new WalStream(new WalPages(Path.of(""), 0, stream.pageBytes, stream.segmentBytes),
+                new Timelines(3, new TreeMap<>(Map.of(1, start, 2, 2 * own.end()))), List.of(), (_, _) -> new byte[0]);
+        var theirs = Promotions.parse(Map.of("same", noted, "another", noted + "0", "none", "").get(note));
+
+        var comparison = new WalComparison(stream, NO_NOTES, removed, theirs, 3 * own.end())
+                .compare(own.end(), 0, Confirmations.NONE, Optional.empty());
+
+        assertThat(noted).matches("1 2 " + start + " \\d+");
+        assertThat(comparison.ownCommits()).as(because).isEqualTo(shared ? Commits.NONE : own.commitsFrom(5));
     }
 
     private static Comparison compare(WrittenWal own, WrittenWal theirs) throws IOException {

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.quorate.postgres.core.proof.Commits;
 
-/** WAL of timeline 1 in small pages. Its files are recycled: they have the whole records of earlier segments. */
+/** WAL in small pages. Its files are recycled: they have the whole records of earlier segments. */
 final class WrittenWal {
     static final int PAGE = 256;
     private static final int SEGMENT = 8 * PAGE;
@@ -27,6 +27,7 @@ final class WrittenWal {
     private Random random;
     private int position;
     private long previous;
+    private int timeline = 1;
 
     private record Written(long start, long end, int checksumAt, Optional<Instant> commit) {}
 
@@ -41,6 +42,12 @@ final class WrittenWal {
 
     WrittenWal reseed(long seed) {
         random = new Random(seed);
+        return this;
+    }
+
+    /** The pages from now on name the next timeline. */
+    WrittenWal promote() {
+        timeline++;
         return this;
     }
 
@@ -70,7 +77,7 @@ final class WrittenWal {
         int checksumAt = 0;
         for (int done = 0; done < length; done++) {
             if (position % PAGE == 0) {
-                files.putInt(position % START, 0).putInt(position % START + 4, 1)
+                files.putInt(position % START, 0).putInt(position % START + 4, timeline)
                         .putLong(position % START + 8, position)
                         .putInt(position % START + 16, done == 0 ? 0 : length - done);
                 position += position % SEGMENT == 0 ? 40 : 24;

@@ -82,6 +82,27 @@ class PostgresForcedStartTest {
         }
     }
 
+    /** The replica has stored that the primary no longer counts on it. */
+    @Test
+    void copyThatKnowsItLacksCommitsNeedsTheAgentsOwnOrder(@TempDir Path folder) throws IOException {
+        try (var _ = bootPair(folder, "postgres-no-member")) {
+            PostgresRecipe.setUp(nodes);
+            String receiver = sql(nodes, 2, "select pid from pg_stat_wal_receiver");
+            nodes.sh(2, "kill -s STOP " + receiver);
+            commit(1, 1);
+            nodes.blade(1).powerOff();
+            nodes.sh(2, "kill -s CONT " + receiver);
+            awaitWords(2, START.formatted(2), "The copy on node2: may lack commits; [^.]*last commit at");
+
+            var refusal = nodes.run(2, FORCE.formatted(2));
+
+            System.out.println(refusal.out() + refusal.err());
+            assertThat(refusal.err()).contains("nothing was changed", "'quorate postgres promote db node2'");
+            nodes.sh(2, "quorate postgres promote db node2 --override data-loss");
+            commit(2, 2);
+        }
+    }
+
     private Nodes bootPair(Path folder, String name) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
         nodes = Nodes.pair(folder, name);
