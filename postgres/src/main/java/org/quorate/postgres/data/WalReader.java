@@ -121,8 +121,7 @@ final class WalReader {
         while (start < limit) {
             var page = stream.page(start);
             if (page.isPresent()) {
-                long first = start + stream.headerAt(start)
-                        + WalPages.aligned(Integer.toUnsignedLong(page.get().getInt(PAGE_CONTINUED_BYTES)));
+                long first = firstRecord(page.get(), start);
                 long stop = Math.min(limit, start + stream.pageBytes);
                 for (long place = Math.max(first, WalPages.aligned(from)); place < stop; place += ALIGNMENT) {
                     var entry = page.get().getInt((int) (place - start)) == 0 ? Optional.<Entry>empty() : at(place);
@@ -228,21 +227,32 @@ final class WalReader {
     }
 
     /**
-     * A standby writes part of a page over the old content of a recycled file. The records there have good checksums,
-     * but point back by more than a segment. A true one does that only behind a switch or a very long record.
+     * A standby writes part of a page over old records with good checksums: those of a recycled file, or the page of a
+     * fork, which XLogFileCopy repeats to the end of its segment. They point back to another page. A true record does
+     * that only as the first of its page, and the record there then ends where it begins, unless that is damaged.
      */
     private boolean fitsBefore(long start) throws IOException {
         long previous = head.getLong(RECORD_PREVIOUS);
         if (previous < 0 || previous >= start || previous % ALIGNMENT != 0) {
             return false;
         }
-        if (start - previous <= stream.segmentBytes || start % stream.pageBytes == stream.headerAt(start)) {
+        long pageStart = start - start % stream.pageBytes;
+        if (previous > pageStart || start == pageStart + stream.headerAt(start)) {
             return true;
         }
+        if (stream.page(pageStart).filter(page -> firstRecord(page, pageStart) == start).isEmpty()) {
+            return false;
+        }
         int offset = (int) (previous % stream.pageBytes);
-        return stream.page(previous - offset).filter(page -> page.getInt(offset) > 0
-                && ControlFile.after(previous, page.getInt(offset), stream.pageBytes, stream.segmentBytes) == start)
-                .isPresent();
+        return stream.page(previous - offset).map(page -> page.getInt(offset)).filter(length -> length > 0)
+                .map(length -> ControlFile.after(previous, length, stream.pageBytes, stream.segmentBytes) == start)
+                .orElse(start - previous <= stream.segmentBytes);
+    }
+
+    /** Where the first record begins behind the rest of one that the page continues. */
+    private long firstRecord(ByteBuffer page, long pageStart) {
+        return pageStart + stream.headerAt(pageStart)
+                + WalPages.aligned(Integer.toUnsignedLong(page.getInt(PAGE_CONTINUED_BYTES)));
     }
 
     private Entry entry(long start, long lastByte) {

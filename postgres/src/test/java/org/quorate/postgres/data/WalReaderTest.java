@@ -64,6 +64,18 @@ class WalReaderTest {
     }
 
     @Test
+    void theRepeatedPageOfAForkIsNoWalBehindTheEnd() throws IOException {
+        for (int seed = 0; seed < 10 * SEEDS; seed++) {
+            var wal = new WrittenWal(random(seed)).append(seed % 7).commit().commit().commit().repeatPage()
+                    .append(seed % 11);
+            var reader = new WalReader(wal.stream());
+
+            assertThat(reader.search(wal.end(), Long.MAX_VALUE)).as("seed " + seed).isEmpty();
+            assertThat(reader.scan(WrittenWal.START, true).stranded()).as("seed " + seed).isEqualTo(Commits.NONE);
+        }
+    }
+
+    @Test
     void aForkIsFoundByTheBytesIfTheTimelinesHaveTheSameNumbers() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             var own = new WrittenWal(random(seed)).append(15).commit();

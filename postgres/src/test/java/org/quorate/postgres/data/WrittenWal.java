@@ -51,6 +51,17 @@ final class WrittenWal {
         return this;
     }
 
+    /** Fills the segment with the last page, as a promotion does. */
+    WrittenWal repeatPage() {
+        int end = position - START;
+        int page = end - end % PAGE;
+        Arrays.fill(files.array(), end, page + PAGE, (byte) 0);
+        for (int next = page + PAGE; next % SEGMENT != 0; next += PAGE) {
+            System.arraycopy(files.array(), page, files.array(), next, PAGE);
+        }
+        return this;
+    }
+
     WrittenWal append(int count) {
         IntStream.range(0, count).forEach(_ -> write(random.nextBoolean()));
         return this;

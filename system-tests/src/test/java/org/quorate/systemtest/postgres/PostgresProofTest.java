@@ -315,6 +315,32 @@ class PostgresProofTest extends OnPostgresNodes {
         assertThat(Stream.of(a, b).map(node -> node.sql(COUNT))).containsOnly("300");
     }
 
+    /** A promotion repeats the fork's page in the rest of its segment, and the rewind brings that file along. */
+    @OnOldestAndNewest
+    void aRewoundReplicaIsNotCondemnedForThePageOfTheFork(Path programs) throws IOException {
+        createQuiet(programs, 2);
+        commitUntilOffset(a, 6000);
+        b.stopReceiving();
+        assertThat(a.sql("insert into t values (0)", 1).status()).isNotZero();
+        a.cutPower();
+        cluster.promote(b);
+        a.succeeds("start");
+        cluster.awaitSynchronous(a);
+        commit(b, 100);
+        commitUntilOffset(b, 100);
+
+        a.restart();
+
+        cluster.awaitSynchronous(a);
+        assertThat(a.log()).contains("rewinding").doesNotContain("damaged WAL", "cloning " + a.data);
+    }
+
+    /** Until the WAL ends a little behind this offset in a page. */
+    private static void commitUntilOffset(Node primary, int offset) {
+        primary.sql("do $$ begin loop insert into t values (0); commit; exit when (pg_current_wal_insert_lsn() - '0/0')"
+                + " % 8192 - " + offset + " between 0 and 500; end loop; end $$");
+    }
+
     /** The old content of a recycled file follows the end, and looks like the length of a record. */
     @Test
     void aReplicaWhoseWalEndsJustBeforeTheEndOfAPageFollowsAgain() throws IOException {
