@@ -95,11 +95,12 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, I
         var silences = silent.stream().map(one ->
                 ProblemKind.DAEMON_HANGS.ofNode(one.node().name(), one.daemon().program()).because(one.outlook()));
         var proofs = new ProofFindings(ofMembers());
-        var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).all(),
+        var ofAgents = facts.findings().stream().filter(one -> names.containsKey(one.node()))
+                .map(one -> problemOf(one, names.get(one.node()), instances)).toList();
+        var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).beside(ofAgents),
                         orders.all(), kernelProblems(all),
                         orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes(), known).all(),
-                        facts.findings().stream().filter(one -> names.containsKey(one.node()))
-                                .map(one -> problemOf(one, names.get(one.node()), instances)),
+                        ofAgents.stream(),
                         config.stream().flatMap(file -> proofs.notices(file, known, instances)),
                         new MarginProblems(ofMembers(), config, ZoneId::systemDefault).all(),
                         facts.walk().stream().flatMap(walk -> new WalkProblems(walk).all(all)),

@@ -67,8 +67,9 @@ public enum ProblemKind {
     NO_PRIMARY(Severity.CRITICAL, "{0} has no primary",
             "`quorate service why {0}` says why no replica is promoted."),
     COPIES_CONTRADICT(Severity.CRITICAL, "The copies of {0} contradict each other, as {1} has found",
-            "A replica has data that the primary lacks, as after a rollback of the primary. Do not switch over, but"
-                    + " save what you need from that replica, and then replace its copy."),
+            "A replica has data that the primary lacks, as after a forced start or a rollback of the primary. Do not"
+                    + " switch over, but save what you need with a server on a copy of that replica's data directory,"
+                    + " and then run `quorate postgres clone {0} NODE` for it."),
     RIVAL_COPIES(Severity.CRITICAL, "{1} has gone on with its own data of {0}, apart from the primary",
             "Save what you need from the side that you give up, and stop the service if its primary is there. Then run"
                     + " `quorate service start {0} NODE --old-data` for a node of the other side."),

@@ -39,4 +39,11 @@ record ReplicaProblems(List<ClusterStatus.Instance> instances) {
         }
         return replica.score().isEmpty() ? "its agent gives it no score" : "its score is " + replica.score();
     }
+
+    /** Without the advice to wait for a copy that these problems say is kept. */
+    Stream<HealthProblem> beside(List<HealthProblem> others) {
+        return all().filter(one -> !one.is(ProblemKind.REPLICA_UNFIT) || others.stream().noneMatch(other ->
+                other.is(ProblemKind.COPIES_CONTRADICT, ProblemKind.RIVAL_COPIES)
+                        && other.subject().equals(one.subject()) && other.node().equals(one.node())));
+    }
 }

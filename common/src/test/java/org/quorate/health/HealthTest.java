@@ -102,6 +102,8 @@ class HealthTest {
             warning  | n2 reports restart=port attention                    | instance-impaired restart-pending
             critical | n2 reports attention=impossible                      | copies-contradict
             critical | n2 reports attention=impossible,rival                | rival-copies
+            critical | instances primary replica replica, scores 9 -1 5, n2 reports attention=impossible \
+            | copies-contradict
             warning  | n2 reports differs=work_mem unknown=x restart=$x     | settings-differ
             well     | n2 fails KEY, accepts 1 key-unusable n2              | key-unusable
             warning  | n2 fails KEY, accepts 0 key-unusable n2              | key-unusable
