@@ -97,6 +97,9 @@ class ForcedStartsTest {
             assertThat(why(script.command(1, ServiceRequest.FORCE, DB, 1))).contains("stop that service first");
             if (chosen == 1) {
                 script.command(1, ServiceRequest.DISABLE, DB, 0);
+                assertThat(ask(script, new RgRequest.InstancesQuery(), RgReply.Instances.class).instances())
+                        .extracting(row -> row.note().replaceFirst(" at \\S+$", "")).containsExactly(
+                                "has gone on separately since a forced start", "has gone on separately since a start");
             }
             ForcedStartsScenario.force(script.site(), script.node(chosen));
             assertThat(nextCommit(script)).isEqualTo(chosen);
@@ -201,10 +204,14 @@ class ForcedStartsTest {
     }
 
     private static String waitsFor(Script script) {
+        return ask(script, new RgRequest.ExplainQuery(ForcedStartsScenario.DATABASE), RgReply.Explained.class)
+                .explanation().waitsFor();
+    }
+
+    private static <T> T ask(Script script, RgRequest query, Class<T> type) {
         var reply = new AtomicReference<RgReply>();
-        script.node(1).rgmanager().orElseThrow().ask(new RgRequest.ExplainQuery(ForcedStartsScenario.DATABASE),
-                reply::set);
-        script.await("the explanation", () -> reply.get() != null);
-        return ((RgReply.Explained) reply.get()).explanation().waitsFor();
+        script.node(1).rgmanager().orElseThrow().ask(query, reply::set);
+        script.await("the answer", () -> reply.get() != null);
+        return type.cast(reply.get());
     }
 }

@@ -53,10 +53,19 @@ public record Promotion(ClusterState cluster, ServiceName service) {
                         + Phrase.START_WITH_OLD_DATA.mark(service, "NODE"));
     }
 
+    /** Since when a node has gone on apart from its rivals; to be read behind its name. */
+    public Optional<String> separation(int node) {
+        return cluster.rivalSides().stream().filter(side -> side.nodes().contains(node) && !resources().isEmpty())
+                .findFirst().map(side -> "has gone on separately" + since(side));
+    }
+
     private String describe(Rivals.Side side) {
-        return side.nodes().stream().map(cluster::nameOf).collect(Collectors.joining(" with "))
-                + (side.since() == 0 ? "" : " since a " + (side.forced() ? "forced " : "") + "start at "
-                        + Instant.ofEpochSecond(side.since()));
+        return side.nodes().stream().map(cluster::nameOf).collect(Collectors.joining(" with ")) + since(side);
+    }
+
+    private static String since(Rivals.Side side) {
+        return side.since() == 0 ? "" : " since a " + (side.forced() ? "forced " : "") + "start at "
+                + Instant.ofEpochSecond(side.since());
     }
 
     /** Whether a forced start has given up a node's data, and its instance has not followed a primary since. */

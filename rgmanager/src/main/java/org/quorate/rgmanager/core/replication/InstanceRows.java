@@ -103,7 +103,7 @@ record InstanceRows(Instances instances) {
                     + " tries again";
         }
         if (!instances.isWanted()) {
-            return "";
+            return instances.promotion().separation(node).orElse("");
         }
         if (instances.isSpare(node)) {
             return instances.unwanted(node).orElseGet(() -> "spare"
@@ -125,7 +125,7 @@ record InstanceRows(Instances instances) {
             return Optional.empty();
         }
         if (context().attributes().rivals().exist()) {
-            return Optional.of("another node has gone on separately");
+            return instances.promotion().separation(node).or(() -> Optional.of("other nodes have gone on separately"));
         }
         if (!context().missedAtColdStart().isEmpty()) {
             return Optional.of("this data and its record may be outdated");

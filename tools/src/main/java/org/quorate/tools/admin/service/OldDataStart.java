@@ -22,8 +22,9 @@ record OldDataStart(String service, boolean isPostgres, List<ClusterStatus.Insta
     }
 
     private static String describe(ClusterStatus.Instance copy) {
-        return "The copy on " + copy.node() + ": " + (copy.note().isEmpty() ? copy.state() : copy.note())
-                + (copy.runs() || copy.is(InstanceState.FAILED) ? "." : "; its age is not known, and it may be newer.");
+        String age = copy.primary() ? "; it takes writes now" : copy.runs() || copy.is(InstanceState.FAILED) ? ""
+                : "; its age is not known, and it may be newer";
+        return "The copy on " + copy.node() + ": " + (copy.note().isEmpty() ? copy.state() : copy.note()) + age + ".";
     }
 
     /** The order would overrule the absent nodes, and promote nobody. */
