@@ -203,6 +203,19 @@ class SafeDefaultsTest {
         assertThat(exits(2, 0, rules)).doesNotContain(".23 tcp").endsWith("\n2\n");
     }
 
+    @Test
+    void anAbsentNodeIsNotFencedIfItsMachineIsAnotherClusters() {
+        var switched = machines.switched();
+        exits(0, "quorate stop amcluster2");
+        exits(2, 0, "sed -i 's/name=\"shop\"/name=\"other\"/' " + CONF);
+
+        assertThat(exits(1, "quorate node fence amcluster2 --force")).contains("it belongs to the cluster");
+
+        assertThat(machines.switched()).isEqualTo(switched);
+        exits(2, 0, "sed -i 's/name=\"other\"/name=\"shop\"/' " + CONF);
+        exits(0, "quorate node fence amcluster2 --dry-run && quorate start amcluster2");
+    }
+
     /** The third machine has the files of an old trial, whose other nodes are now the pair. */
     @Test
     @Order(LAST)

@@ -3,6 +3,7 @@ package org.quorate.tools.admin.node;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ import org.quorate.whatif.Plan;
 
 /** The changes of one node of a quorate cluster, each with its prediction. */
 public final class NodeChanges {
+    private static final Duration IDENTITY_WAIT = Duration.ofSeconds(3);
+
     private final ActiveConfig active;
     private final NodeDrafts drafts;
     private final ClusterStatus status;
@@ -150,6 +153,9 @@ public final class NodeChanges {
 
     PlannedChange fence(String node) throws IOException {
         requireOther(node);
+        if (!status.has(node)) {
+            requireNotForeign(node);
+        }
         var effect = Effect.NONE.noting(node + " is fenced without a shutdown.");
         return PlannedChange.of(effect.and(status.has(node) ? active.effectOfFailure(node)
                 : LostNode.effectOfFencing(status, node, active.config().cman().twoNode())), _ -> {
@@ -158,6 +164,14 @@ public final class NodeChanges {
                         throw new IOException(node + " was not fenced; 'quorate fence test' tests its devices");
                     }
                 });
+    }
+
+    /** Only an answer counts: a node that needs fencing is mostly silent. */
+    private void requireNotForeign(String node) throws IOException {
+        var answers = NodeSteps.inCluster(active.paths(), IDENTITY_WAIT).runOn(List.of(node), "true", "");
+        if (answers.getFirst().getValue().isForeign()) {
+            throw new IOException("nothing was changed. " + NodeSteps.failures(answers, _ -> "").getFirst());
+        }
     }
 
     private Newcomer newcomer(String node, ConfigChange change, String without) throws IOException {
