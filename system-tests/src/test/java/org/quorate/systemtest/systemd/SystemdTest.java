@@ -171,12 +171,11 @@ class SystemdTest {
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
     }
 
-    /** Also when the machine goes off, where systemd wants all units to stop at once, and before it sleeps. */
+    /** Also when the machine goes off, where systemd wants all units to stop at once. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         systemctl stop quorate.target   | systemctl start cman && systemctl start rgmanager
         systemctl start shutdown.target | systemctl start quorate.target
-        systemctl start hibernate       | systemctl start quorate.target
         """)
     @Order(6)
     void aNodeStopsFromWithinAndHandsItOver(String how, String start) {
@@ -189,6 +188,20 @@ class SystemdTest {
         assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
         assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
         nodes.sh(owner, start);
+        nodes.settle();
+    }
+
+    /** The stand-in for hibernation fails while a service or cmand runs. */
+    @Test
+    @Order(6)
+    void aNodeLeavesBeforeItSleeps() {
+        Blade owner = nodes.owner();
+
+        owner.run(STOPPING, "systemctl", "start", "hibernate").text();
+
+        assertThat(nodes.owner()).isEqualTo(nodes.other(owner));
+        assertThat(nodes.switched()).as("nobody was fenced").isEmpty();
+        nodes.sh(owner, "systemctl start quorate.target");
         nodes.settle();
     }
 
