@@ -14,7 +14,7 @@ public enum AccessGuard {
     /** Its key on the shared disks. */
     KEY(Duration.ZERO, Duration.ofSeconds(30)),
     /** Its port of a switch, or a site's own agent. These take seconds to answer, and may be busy. */
-    PORT(Duration.ofMinutes(1), Duration.ofSeconds(90));
+    PORT(Duration.ofSeconds(45), Duration.ofSeconds(90));
 
     private final Duration leastLease;
     private final Duration cutEarlier;

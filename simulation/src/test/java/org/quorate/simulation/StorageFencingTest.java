@@ -161,7 +161,7 @@ class StorageFencingTest {
             script.await("it runs alone", () -> runsAll(script, 1));
 
             var repair = script.site().reservations().disconnect(new NodeId(1));
-            script.runFor(35);
+            script.runFor(25);
             repair.run();
             script.runFor(60);
 

@@ -120,6 +120,12 @@ public final class ResetWaits {
     /** Takes note of a storage fencing. In a takeover it ends the victim's lease, so the wait begins now. */
     public List<MembershipEffect> cutOff(NodeId node, long through, Moment now) {
         cutThrough.merge(node, through, Math::max);
+        if (!rival.isPromised() && me.epoch().takeover().kind() == Takeover.Kind.STARTUP) {
+            return me.victims().stream().filter(victim -> victim.id().equals(node)).<MembershipEffect>map(victim ->
+                    new MembershipEffect.Warn("the voting records here do not show that the watchdog of "
+                            + victim.name() + " will end it: make sure that it is off, and run fence_ack_manual"))
+                    .toList();
+        }
         if (!rival.isPromised() || wonAt.isPresent() || !isCutOff(me.victims().getFirst().id())) {
             return List.of();
         }

@@ -128,7 +128,7 @@ public sealed interface FenceEffect {
 
         @Override
         public String line() {
-            return "recording that " + times.getLast().node() + " was switched off within "
+            return "recording that " + times.getLast().node() + " was fenced within "
                     + seconds(Duration.ofMillis(times.getLast().millis()));
         }
 
