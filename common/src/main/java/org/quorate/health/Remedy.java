@@ -24,8 +24,8 @@ public enum Remedy {
             "Only a switchover shows that its replica can take over. Run `quorate drill`.", ""),
     AWAIT_FENCING("It starts by itself once the failed node is fenced."),
     AWAIT_ABSENT("The cluster is starting, and its services wait until {0} has joined or has been fenced. If it runs,"
-            + " repair its network, as it may have the newest data; if it hangs, run `quorate node fence {0}`."
-            + " If the wait outlasts five minutes, cut its power and run `quorate fence confirm {0}`."),
+            + " repair its network, as it may have the newest data; if it hangs, run `quorate node fence {0}`, or cut"
+            + " its power and run `quorate fence confirm {0}`."),
     AWAIT_NODE("No member may run it now. It starts by itself once one may; `quorate service why {0}` says what rules"
             + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"

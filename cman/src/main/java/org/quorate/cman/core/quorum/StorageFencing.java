@@ -43,7 +43,8 @@ public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolea
         var nodes = config.nodes().stream().filter(node -> !node.storageMethods().isEmpty())
                 .map(node -> new NodeName(node.name())).toList();
         return new StorageFencing(nodes, own,
-                self.isFencedByReservations() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(), guards);
+                self.isFencedByReservations() && config.cman().twoNode() && WatchdogConfig.of(config).isPresent(),
+                guards);
     }
 
     /** The guard of a node, if it has one. */
