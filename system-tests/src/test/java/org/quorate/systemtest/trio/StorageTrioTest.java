@@ -42,7 +42,7 @@ class StorageTrioTest {
 
                 Violations.assertNone(trio.counter().twice());
                 assertThat(trio.at(1, "cat", "/var/log/cluster/cmand.log").text()).contains("no longer has its access");
-                assertThat(waiting).contains("its fencing waits about " + spared + " s", "quorate node fence amcluster1")
+                assertThat(waiting).contains("fencing waits about " + spared + " s", "quorate node fence amcluster1")
                         .doesNotContain("fence_node", "it waits for a fencing", "Remove the cause");
             } finally {
                 trio.report(Path.of("target", "storage-trio"));
