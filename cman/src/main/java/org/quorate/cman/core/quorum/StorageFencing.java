@@ -24,7 +24,7 @@ import org.quorate.fencing.ReservationKey;
 public record StorageFencing(List<NodeName> nodes, List<FenceMethod> own, boolean decidesRace,
         Map<NodeName, AccessGuard> guards) {
     /** No node has such a method. */
-    public static final StorageFencing NONE = new StorageFencing(List.of(), List.of(), false, Map.of());
+    public static final StorageFencing NONE = new StorageFencing(List.of(), List.of(), false, new TreeMap<>());
 
     public StorageFencing {
         nodes = List.copyOf(nodes);
