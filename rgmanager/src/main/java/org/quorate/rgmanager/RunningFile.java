@@ -118,7 +118,7 @@ final class RunningFile {
                 .map(one -> new Kept(one.service(), read.get(one.by()))).toList());
     }
 
-    /** Writes it as a whole. Failing is no harm yet: the next manager then stops what it does not know. */
+    /** Writes it as a whole. After a failure there is no file, so that the next manager believes no outdated one. */
     void write(Content content) {
         try {
             var by = documents.keep(content.document());
@@ -133,6 +133,15 @@ final class RunningFile {
         } catch (IOException full) {
             LOG.error("cannot write {}: {}; if rgmanager crashes, its services will be stopped instead of adopted",
                     file, full.getMessage());
+            discard();
+        }
+    }
+
+    private void discard() {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException failed) {
+            LOG.error("cannot remove the outdated {}: {}", file, failed.getMessage());
         }
     }
 }

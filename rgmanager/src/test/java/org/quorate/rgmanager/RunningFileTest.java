@@ -141,6 +141,20 @@ class RunningFileTest {
         assertThat(new RunningFile(path).read().running()).isEmpty();
     }
 
+    @Test
+    void aFailedWriteLeavesNothingOutdatedToAdopt() throws Exception {
+        var path = folder.resolve("rgmanager.state");
+        var file = new RunningFile(path);
+        file.write(new RunningFile.Content(List.of(), new byte[] {3}));
+        var next = documents().getFirst();
+        file.write(new RunningFile.Content(List.of(RUNS), new byte[] {2}));
+        Files.createDirectories(next.resolve("obstacle"));
+
+        file.write(new RunningFile.Content(List.of(), new byte[] {3}));
+
+        assertThat(new RunningFile(path).read().running()).isEmpty();
+    }
+
     private List<Path> documents() throws IOException {
         try (var files = Files.list(folder)) {
             return files.filter(f -> f.getFileName().toString().startsWith("rgmanager.state.conf-")).toList();

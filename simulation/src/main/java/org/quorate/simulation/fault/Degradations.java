@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.quorate.simulation.daemon.Cmand;
 import org.quorate.simulation.daemon.Rgmanager;
 import org.quorate.simulation.daemon.SimulatedNode;
+import org.quorate.simulation.world.WorldEvent;
 
 /** Gradual faults of machines: they are slow, hesitate, forget their files, and are walled in. */
 public final class Degradations {
@@ -89,6 +90,7 @@ public final class Degradations {
                     machine.runDirectory().remove(Rgmanager.REMEMBERED);
                     if (before != null) {
                         machine.runDirectory().put(Rgmanager.REMEMBERED, before);
+                        scene.site().world().happened(new WorldEvent.NotesRolledBack(machine.id()));
                     }
                 }
             });

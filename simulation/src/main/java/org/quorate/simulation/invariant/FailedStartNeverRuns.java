@@ -12,6 +12,9 @@ import org.quorate.simulation.world.WorldEvent;
 /**
  * After a start has failed, no record says started until another start has begun. Dependents, followers, commands and
  * notifications all read the record. A VM is exempt: its agent may find that it runs after all.
+ *
+ * <p>Notes that the simulator has rolled back may themselves say started. A manager adopts such a service under its
+ * lock until the first check, so a start that failed before them is not held against it.
  */
 public final class FailedStartNeverRuns implements Invariant {
     /** The services whose record says starting, each with its owner. */
@@ -34,6 +37,8 @@ public final class FailedStartNeverRuns implements Invariant {
             starting.addAll(now);
             return attempts(node, records, ServiceState.STARTED).stream().filter(failed::contains).findFirst()
                     .map(one -> "failed start: " + one.service() + " is recorded as started on node " + node);
+        } else if (happening instanceof WorldEvent.NotesRolledBack(var node)) {
+            failed.removeIf(attempt -> attempt.node().equals(node));
         } else if (happening instanceof WorldEvent.PoweredOff(var node)) {
             starting.removeIf(attempt -> attempt.node().equals(node));
         }

@@ -89,7 +89,7 @@ final class ServiceHistory {
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
                     WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
                     WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _,
-                    WorldEvent.ViewEntered _ -> false;
+                    WorldEvent.ViewEntered _, WorldEvent.NotesRolledBack _ -> false;
         });
     }
 
@@ -119,7 +119,7 @@ final class ServiceHistory {
                     WorldEvent.CalledOff _, WorldEvent.OwnRecordsChanged _, WorldEvent.CountConfirmed _,
                     WorldEvent.CountBegun _, WorldEvent.CountStored _, WorldEvent.Forced _,
                     WorldEvent.CountRead _, WorldEvent.Disturbed _, WorldEvent.GroupTraffic _,
-                    WorldEvent.ViewEntered _ -> false;
+                    WorldEvent.ViewEntered _, WorldEvent.NotesRolledBack _ -> false;
         };
     }
 

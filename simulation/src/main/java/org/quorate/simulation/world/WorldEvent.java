@@ -68,6 +68,9 @@ public sealed interface WorldEvent {
     /** These records give services to a node now, as its own rgmanager sees them. */
     record OwnRecordsChanged(NodeId node, List<ServiceRecord> records) implements Explaining {}
 
+    /** What a node's rgmanager has written down for its successor was replaced by an older copy. */
+    record NotesRolledBack(NodeId node) implements Explaining {}
+
     /** A primary's agent asks the cluster to store its next count of commits. */
     record CountBegun(NodeId node, long count) implements Explaining {}
 
