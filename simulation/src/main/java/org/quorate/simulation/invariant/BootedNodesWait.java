@@ -16,6 +16,9 @@ import org.quorate.time.Moment;
  * A node that has just booted does not fence one that has had power ever since: one of two nodes never does, and a
  * majority not within four minutes, or three if it only closes a port of a SAN switch. It holds for clusters that leave
  * post_join_delay unset, and without fence_node.
+ *
+ * <p>A closed port takes no power from a slow node, which unfences itself when it joins. It must be closed sooner, so
+ * that the 83 s for the node's watchdog still end within five minutes.
  */
 public final class BootedNodesWait implements Invariant {
     /** The nodes whose cmand has been neither in a running cluster nor under an override since it started. */
