@@ -187,14 +187,16 @@ class SafeDefaultsTest {
     }
 
     @Test
-    void theKernelsPortFollowsTheListOfNodes() {
+    void theKernelsPortFollowsTheListOfNodesEvenOnAStoppedOne() {
         String rules = "nft list ruleset | grep -o 'saddr [0-9.]* tcp dport 21065' | sort;"
                 + " grep -c 21065 /etc/nftables.conf";
         machines.everywhere("echo 'table inet own { chain entry { type filter hook input priority 0; }; }'"
                 + " > /etc/nftables.conf && nft -f /etc/nftables.conf");
         exits(0, "quorate open-firewall amcluster1 amcluster2");
 
-        exits(0, "quorate node add amcluster3 plug=3");
+        exits(0, "quorate stop amcluster2");
+        exits(0, "quorate node add amcluster3 plug=3 --force");
+        exits(0, "quorate start amcluster2");
         for (int machine = 1; machine <= 3; machine++) {
             assertThat(exits(machine, 0, rules)).contains(".21 tcp", ".22 tcp", ".23 tcp").endsWith("\n3\n");
         }
