@@ -38,6 +38,9 @@ class OnlySecondLinkTest {
             var removal = a.run("ccs_tool", "update", cluster.next(WITHOUT_ALTNAMES).toString());
             assertThat(removal.status()).isNotZero();
             assertThat(removal.err()).contains("link 1 of 10.77.0.2 is down, and this file removes or changes");
+            var applied = a.run("quorate", "config", "apply", cluster.next(WITHOUT_ALTNAMES).toString(), "--yes");
+            assertThat(applied.status()).isEqualTo(4);
+            assertThat(applied.out() + applied.err()).contains("--override last-link");
 
             b.run("ip", "address", "add", "10.77.0.2/24", "dev", "eth0").well();
             cluster.awaitAllUp();
