@@ -16,7 +16,7 @@ public final class Disproof {
     /** How long it must outlast a confirmation. */
     public static final Duration AFTER_CONFIRMATION = Duration.ofMillis(500);
 
-    private static final String CORRECT = "correct it with 'quorate fence set'";
+    private static final String CORRECT = "see what it has switched, and correct it with 'quorate fence set'";
 
     private Disproof() {}
 
@@ -41,7 +41,7 @@ public final class Disproof {
     static String of(String victim, List<FenceDevice> plugs) {
         return "the cmand of " + victim + " still answers after the agent's success, so this is probably the wrong"
                 + " plug: " + inWords(plugs) + "; " + CORRECT + ", or overrule this with 'quorate fence confirm "
-                + victim + " --even-if-running' if it can do no harm although it runs";
+                + victim + " --even-if-running --yes' if it can do no harm although it runs";
     }
 
     /**
@@ -51,7 +51,8 @@ public final class Disproof {
      */
     public static String earlier(String victim, List<FenceDevice> method, List<FenceDevice> unfence) {
         return "the cmand of " + victim + " still answered after an earlier success, so this is probably the wrong"
-                + " plug: " + inWords(powerDevices(method, unfence)) + "; " + CORRECT;
+                + " plug: " + inWords(powerDevices(method, unfence)) + "; " + CORRECT
+                + ", or overrule this with 'quorate fence confirm " + victim + " --yes' once it is off";
     }
 
     /** The refusal of a confirmation. */

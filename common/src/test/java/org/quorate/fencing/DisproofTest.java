@@ -46,7 +46,7 @@ class DisproofTest {
     @Test
     void theReminderStaysTrueOnceTheVictimIsOff() {
         assertThat(Disproof.earlier("n2", List.of(device("fence_scsi"), device("fence_apc")), List.of()))
-                .contains("still answered", "wrong plug: device apc plug=7;", "quorate fence set")
+                .contains("still answered", "wrong plug: device apc plug=7;", "quorate fence set", "confirm n2 --yes")
                 .doesNotContain("still answers", "--even-if-running", "hunter2");
     }
 
