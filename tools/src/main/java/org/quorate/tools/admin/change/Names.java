@@ -3,6 +3,7 @@ package org.quorate.tools.admin.change;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.xml.ClusterFile;
@@ -73,6 +74,12 @@ public record Names(Element root) {
     public Stream<Element> serviceElements() {
         return root.children("rm").flatMap(rm -> rm.children().stream())
                 .filter(child -> List.of(ServiceName.DEFAULT_TYPE, "vm").contains(child.name()));
+    }
+
+    /** The full names of the services that this file has and another lacks. */
+    public List<String> servicesMissingFrom(Names other) {
+        var kept = other.serviceElements().map(Names::nameOf).collect(Collectors.toSet());
+        return serviceElements().map(Names::nameOf).filter(one -> !kept.contains(one)).map(ServiceName::text).toList();
     }
 
     /** All elements {@code failoverdomain}. */

@@ -94,7 +94,7 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
                 effect = effect.risking(Key.UNREACHED, failure + ". A majority that starts without it fences it");
             }
             var steps = options.steps();
-            effect = effect.and(new NodeEffects(paths, targets.config(), steps).ofStart(idle, status));
+            effect = effect.and(new NodeEffects(paths, targets.config(), steps).ofStart(idle, nodes.files(), status));
             return new PlannedChange(effect, true, status.servicesKnown() || targets.includeSelf(), progress -> {
                 steps.beginChanging();
                 new NodeDaemons(steps).start(idle, nodes.reached(), false);

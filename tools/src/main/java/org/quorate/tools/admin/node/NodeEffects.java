@@ -2,6 +2,7 @@ package org.quorate.tools.admin.node;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedMap;
 import org.quorate.config.ClusterConfig;
 import org.quorate.health.ClusterStatus;
 import org.quorate.system.Paths;
@@ -29,8 +30,12 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
         return unforced(predict(new NodePlan(List.of(), update, List.of(node), false)));
     }
 
-    /** The effect of a start. That is how a cluster is repaired, so it is no objection that it is unknown. */
-    Effect ofStart(List<String> nodes, ClusterStatus status) {
+    /**
+     * The effect of a start. That is how a cluster is repaired, so it is no objection that it is unknown.
+     *
+     * @param files the cluster.conf of each node, as far as it is known
+     */
+    Effect ofStart(List<String> nodes, SortedMap<String, byte[]> files, ClusterStatus status) {
         var plan = NodePlan.start(nodes, false);
         if (status.servicesKnown()) {
             return unforced(predict(plan));
@@ -43,9 +48,11 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
                     + ". A cluster that starts without it may fence it");
         } else if (!others.unreached().isEmpty()) {
             return unforced(Preview.unknown("ssh does not reach " + String.join(", ", others.unreached().keySet())));
+        } else if (!others.members().isEmpty()) {
+            return unforced(Preview.unknown("rgmanager runs on no member"));
         }
-        return unforced(others.members().isEmpty() ? predict(NodePlan.start(nodes, true))
-                : Preview.unknown("rgmanager runs on no member"));
+        return unforced(NewerFile.among(files, config).map(file -> Preview.unknown(file.inPlaceOf(config)))
+                .orElseGet(() -> predict(NodePlan.start(nodes, true))));
     }
 
     /** The effect of a stop. One of all nodes is meant to end quorum and the services. */

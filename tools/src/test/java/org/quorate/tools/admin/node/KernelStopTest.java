@@ -28,6 +28,6 @@ class KernelStopTest {
     }
 
     private static NodeStates nodes(List<String> locking, List<String> frozen) {
-        return new NodeStates(BOTH, BOTH, BOTH, locking, frozen, new TreeMap<>(), List.of());
+        return new NodeStates(BOTH, BOTH, BOTH, locking, frozen, new TreeMap<>(), List.of(), new TreeMap<>());
     }
 }
