@@ -7,7 +7,7 @@
   ansible.builtin.import_tasks: keep-services.yml
   when: _quorate_plan.has_commands
 
-# The template is meant to replace all services, although its config_version never grows.
+# The template is meant to replace all services.
 - name: Run quorate config apply
   ansible.builtin.command:
     argv: >-

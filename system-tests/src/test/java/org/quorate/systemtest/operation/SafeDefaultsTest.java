@@ -138,8 +138,21 @@ class SafeDefaultsTest {
         exits(0, "cp " + CONF + " /tmp/old && quorate service add other script file=/etc/init.d/worker-other");
 
         assertThat(exits(4, "quorate config apply /tmp/old")).contains("would remove service:other");
+        assertThat(exits(4, "sed 's/config_version=\"/&9/' /tmp/old | quorate config apply - --yes"))
+                .as("with a raised version").contains("would remove service:other");
         exits(0, "/etc/init.d/worker-other status || ssh amcluster2 /etc/init.d/worker-other status");
         exits(0, "quorate service remove other");
+    }
+
+    @Test
+    void aStartNamesTheNewerFileOfAnotherNode() {
+        exits(0, "quorate stop --all");
+        exits(2, 0, "cp " + CONF + " /tmp/kept && sed -i 's/config_version=\"/&9/; s/\"web\"/\"www\"/' " + CONF);
+
+        String said = exits(0, "quorate start --all --dry-run");
+
+        exits(2, 0, "cp /tmp/kept " + CONF + " && quorate start --all");
+        assertThat(said).contains("amcluster2 has version 9", "lacks service:web").doesNotContain("it starts");
     }
 
     @Test
@@ -226,7 +239,8 @@ class SafeDefaultsTest {
         exits(3, 0, "quorate setup trial amcluster1 amcluster2 amcluster3 -a none --print > /tmp/trial"
                 + " && mv /tmp/trial " + CONF + " && ccs_tool genkey");
 
-        assertThat(exits(3, 1, "quorate destroy trial --force")).contains("amcluster1: it belongs to the cluster");
+        assertThat(exits(3, 1, "quorate destroy trial --force")).contains("amcluster1: it belongs to the cluster",
+                "The same goes for amcluster2");
         exits(3, 1, "quorate destroy trial --yes");
         exits(3, 1, "quorate stop --all --force");
         exits(3, 0, "sed -i 's/name=\"trial\"/name=\"shop\"/' " + CONF);

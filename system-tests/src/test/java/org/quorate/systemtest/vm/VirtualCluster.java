@@ -39,10 +39,12 @@ record VirtualCluster(VirtualSite site) {
     /** Follows commands of a recipe. Its service takes the place of all others. */
     void follow(Page recipe, List<Page.Command> commands) {
         for (var command : commands) {
-            if (command.line().startsWith("quorate config apply")) {
+            boolean applies = command.line().startsWith("quorate config apply");
+            if (applies) {
                 edit(PAIR, BY_BOARD, recipe.block("xml"));
             }
-            new Guide(site).follow(List.of(command));
+            new Guide(site).follow(List.of(!applies ? command : new Page.Command(command.heading(), command.where(),
+                    command.line() + " --override later-changes", command.printed())));
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.cli.ShortList;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
@@ -78,16 +77,11 @@ record Template(String name, byte[] bytes) {
                 .map(why -> change.with(change.effect().risking(Key.LATER_CHANGES, name + " " + why))).orElse(change);
     }
 
-    /** A file without a {@link CopyMark} shows its age only by its version. */
+    /** A file without a {@link CopyMark} does not show its age: administrators raise its version by habit. */
     Optional<String> removalByOldCopy(ClusterConfig active) throws WrongInput {
-        var names = draft().names();
-        int version = ClusterConfig.despiteErrors(names.root()).version();
-        var kept = names.serviceElements().map(Names::nameOf).toList();
-        var removed = new Names(active.root()).serviceElements().map(Names::nameOf).filter(one -> !kept.contains(one))
-                .map(ServiceName::text).toList();
-        return version >= active.version() || removed.isEmpty() ? Optional.empty()
-                : Optional.of(name + " has version " + version + ", which is older than the active " + active.version()
-                        + ", and would remove " + ShortList.ofServices(removed)
+        var removed = new Names(active.root()).servicesMissingFrom(draft().names());
+        return removed.isEmpty() ? Optional.empty()
+                : Optional.of(name + " may be an old copy, and would remove " + ShortList.ofServices(removed)
                         + "; edit a new copy from 'quorate config show'");
     }
 

@@ -61,7 +61,7 @@ class TemplateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, '', true", "2, '', false", "1, <service name=\"web\"/>, false"})
+    @CsvSource({"1, '', true", "2, '', true", "3, '', true", "1, <service name=\"web\"/>, false"})
     void anOldCopyRemovesNoServiceUnasked(int version, String services, boolean objects) throws WrongInput {
         String form = FILE.replace("config_version=\"1", "config_version=\"%d")
                 .replace("</cluster>", "<rm>%s</rm></cluster>");
@@ -70,7 +70,7 @@ class TemplateTest {
 
         var why = new Template("file", form.formatted(version, services).getBytes(UTF_8)).removalByOldCopy(active);
 
-        assertThat(why.orElse("")).matches(objects ? "file has version 1.*would remove service:web;.*" : "");
+        assertThat(why.orElse("")).matches(objects ? "file may be an old copy, and would remove service:web;.*" : "");
     }
 
     @Test
