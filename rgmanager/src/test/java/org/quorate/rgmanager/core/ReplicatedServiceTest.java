@@ -91,8 +91,9 @@ class ReplicatedServiceTest extends OnThreeDatabases {
     void noPrimaryIsBetterThanOneThatItsAgentRulesOut() {
         start();
         databases.scores.putAll(Map.of(2, "-INFINITY", 3, ""));
+        databases.notes.put(2, "lacks commits");
         cluster.pass(15);
-        assertThat(cluster.act(RELOCATE, "db", 2).why()).contains("has given it the score -INFINITY");
+        assertThat(cluster.act(RELOCATE, "db", 2).why()).contains("has given it the score -INFINITY (lacks commits)");
         assertThat(cluster.act(RELOCATE, "db", 0).why()).contains("n3: the agent of pg has given it no score");
 
         databases.scores.put(1, "-1");

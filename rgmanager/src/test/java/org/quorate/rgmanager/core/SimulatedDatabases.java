@@ -35,6 +35,8 @@ final class SimulatedDatabases {
     final Map<String, Moment> began = new TreeMap<>();
     /** The score that each node's agent sets in its checks; 10 unless given. An empty one is deleted. */
     final Map<Integer, String> scores = new TreeMap<>();
+    /** The note that a node's agent sets before its score; none unless given. */
+    final Map<Integer, String> notes = new TreeMap<>();
     /** Whether a demotion stops the database, as pgsql's does. */
     boolean demoteStops;
 
@@ -88,6 +90,10 @@ final class SimulatedDatabases {
         if (agent.operation().equals("status") || agent.operation().equals("stop")) {
             var score = Optional.of(scores.getOrDefault(node.id, "10"))
                     .filter(text -> !text.isEmpty() && state(node).contains("runs"));
+            if (notes.containsKey(node.id)) {
+                write(node, NodeAttribute.of(node.id, "note-" + agent.name(), false, Optional.of(notes.get(node.id))),
+                        _ -> { });
+            }
             write(node, NodeAttribute.of(node.id, "master-" + agent.name(), false, score), _ -> end.run());
         } else {
             end.run();

@@ -103,11 +103,13 @@ public record Promotion(ClusterState cluster, ServiceName service) {
         return cluster.attribute(node, AttributeNames.fault(unit));
     }
 
-    /** The negative score with which an agent rules a node out, in words. */
+    /** The negative score with which an agent rules a node out, in words and with its note. */
     public Optional<String> ruledOut(int node) {
         return resources().stream().filter(resource -> scoreOf(resource, node).filter(score -> score < 0).isPresent())
                 .findFirst().map(resource -> "the agent of " + resource + " has given it the score "
-                        + cluster.attribute(node, AttributeNames.score(resource)).orElseThrow());
+                        + cluster.attribute(node, AttributeNames.score(resource)).orElseThrow()
+                        + cluster.attribute(node, AttributeNames.note(resource)).map(note -> " (" + note + ")")
+                                .orElse(""));
     }
 
     /** Why a node is no candidate by its scores: one is negative, or missing. */

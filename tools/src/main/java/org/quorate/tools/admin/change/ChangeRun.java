@@ -80,14 +80,16 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
         var effect = change.effect();
         var preview = change.changes() ? effect.lines() : effect.notes();
         var unanswered = consent.unanswered(effect);
-        if (!unanswered.isEmpty()) {
+        boolean fails = effect.fails() && (dryRun || !consent.covers(Key.FAILURE));
+        // Nobody is asked to give up data for a change that would be refused afterwards.
+        if (!unanswered.isEmpty() && !(fails && unanswered.stream().anyMatch(one -> one.key() == Key.DATA_LOSS))) {
             var reasons = unanswered.stream().map(Objection::text).toList();
             print(together ? effect.linesBesideObjections() : preview);
             return new End(Result.REFUSED, "nothing was changed, because " + String.join("; ", reasons)
                     + (reasons.getLast().endsWith("?") ? "" : ".") + " To go ahead, add "
                     + String.join(" ", Consent.optionsFor(unanswered)));
         }
-        if (effect.fails() && (dryRun || !consent.covers(Key.FAILURE))) {
+        if (fails) {
             print(together ? effect.linesBesideFailure() : preview);
             throw new IOException("nothing was changed: " + effect.failure());
         }

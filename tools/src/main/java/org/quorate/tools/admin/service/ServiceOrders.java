@@ -99,7 +99,9 @@ public final class ServiceOrders {
         requireInstances("--old-data");
         var change = active.planned(List.of(step(Plan.Action.FORCE_ENABLE, node)));
         boolean isPostgres = !new ServiceDrafts(active.draft(), name.text()).ofType("postgres").isEmpty();
-        return change.with(new OldDataStart(Names.shortName(name.text()), isPostgres, instances())
+        var others = status.instances().stream().filter(one -> one.hasRole() && !one.service().equals(name.text()))
+                .map(ClusterStatus.Instance::service).distinct().toList();
+        return change.with(new OldDataStart(Names.shortName(name.text()), isPostgres, instances(), others)
                 .effect(change.effect(), node));
     }
 
@@ -175,7 +177,7 @@ public final class ServiceOrders {
         if (isIn(ServiceState.DISABLED)) {
             throw new IOException(name + " is stopped; 'quorate service start' takes a node too");
         }
-        return PlannedChange.of(effectOf(step), progress -> {
+        return PlannedChange.of(withAgentsNotes(effectOf(step), node), progress -> {
             var owner = orders.take(step, progress);
             tellOwner(owner, progress);
             if (node.isPresent() && owner.isPresent() && !owner.equals(node)) {
@@ -183,6 +185,14 @@ public final class ServiceOrders {
                         + Names.shortName(name.text()) + "' says why");
             }
         }).aimingAt(runningOn(node));
+    }
+
+    /** A prediction knows the scores that rule a target out, but not the notes that say why. */
+    private Effect withAgentsNotes(Effect effect, Optional<String> target) {
+        var notes = instances().stream().filter(one -> effect.fails() && target.map(one.node()::equals).orElse(true)
+                        && one.runs() && one.score().startsWith("-") && !one.note().isEmpty())
+                .map(one -> "the agent on " + one.node() + " says: " + one.note()).toList();
+        return effect.and(new Effect(notes, List.of(), List.of(), !notes.isEmpty()));
     }
 
     PlannedChange restart(Optional<String> resource) throws IOException {

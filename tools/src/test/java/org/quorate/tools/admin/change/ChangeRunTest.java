@@ -134,6 +134,18 @@ class ChangeRunTest {
     }
 
     @Test
+    void aFailureIsToldBeforeALossOfDataIsAskedFor() throws Exception {
+        var change = PlannedChange.of(new Effect(List.of("no copy is fit"), List.of(), List.of(), true)
+                .risking(Key.DATA_LOSS, "a loss"), progress -> progress.println("acts"));
+
+        assertThatIOException().isThrownBy(() -> run(false, false, change))
+                .withMessage("nothing was changed: no copy is fit");
+        consent = Consent.of(false, List.of("failure"));
+        assertThat(run(false, false, change).message()).endsWith("add --override data-loss");
+        assertThat(out.toString()).doesNotContain("acts");
+    }
+
+    @Test
     void anOrderThatWouldFailIsGivenOnlyByForce() throws IOException, InterruptedException {
         var effect = Effect.NONE.noting("version 4")
                 .and(new Effect(List.of("it is frozen"), List.of(), List.of(), true));

@@ -12,18 +12,25 @@ import org.quorate.tools.admin.change.Effect;
 
 /** n1 is absent, and the others run replicas. */
 class OldDataStartTest {
-    private static Effect effect(boolean isPostgres, String second, String third) {
+    private static Effect effect(boolean isPostgres, String second, String third, String... others) {
         return new OldDataStart("db", isPostgres, List.of(new Instance("service:db", "n1", "stopped", "", ""),
                 new Instance("service:db", "n2", "replica", second, "last commit at noon"),
-                new Instance("service:db", "n3", "replica", third, ""))).effect(Effect.NONE, Optional.of("n2"));
+                new Instance("service:db", "n3", "replica", third, "")), List.of(others))
+                .effect(Effect.NONE, Optional.of("n2"));
     }
 
     @Test
     void showsEachCopyBeforeItsObjection() {
         assertThat(effect(true, "1000", "1000").lines()).containsExactly(
-                "The copy on n1: stopped; its age is not known, and it may be newer.",
+                "The copy on n1: stopped; it may have later writes.",
                 "The copy on n2: last commit at noon.", "The copy on n3: replica.",
                 "Warning: the data that only another node has would be lost, also when it returns");
+    }
+
+    @Test
+    void namesTheOtherServicesThatTheOrderHoldsFor() {
+        assertThat(effect(true, "1000", "1000", "service:cache").objections()).singleElement().asString()
+                .endsWith("; that also holds for service:cache");
     }
 
     @ParameterizedTest(name = "{4}")
