@@ -154,8 +154,8 @@ public enum ProblemKind {
             "A failover changes what clients get. Make the configuration files the same on all nodes."),
     SLOT_ONLY_ON_PRIMARY(Severity.WARNING, "Only the primary of {0} has the replication slot {1}",
             "A failover or switchover loses it, and its consumer must start anew. Create a logical slot with failover"
-                    + " on PostgreSQL 17 or later, let the consumer of a physical one connect, or run `quorate accept"
-                    + " slot-only-on-primary {0} --for TIME --reason TEXT`."),
+                    + " on PostgreSQL 17 or later, or run `quorate accept slot-only-on-primary {0} --for TIME"
+                    + " --reason TEXT`."),
     UNLOGGED_TABLES(Severity.WARNING, "A new primary of {0} starts with empty unlogged tables: {1}",
             "If their rows must outlast a failover, run ALTER TABLE with SET LOGGED. Otherwise run `quorate accept"
                     + " unlogged-tables {0} --for TIME --reason TEXT`."),

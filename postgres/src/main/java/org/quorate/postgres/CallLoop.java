@@ -2,11 +2,13 @@ package org.quorate.postgres;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.postgres.InstanceOrder;
+import org.quorate.config.postgres.WatermarkDate;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
 import org.quorate.postgres.core.archive.ArchiveRecord;
@@ -315,6 +317,8 @@ final class CallLoop {
                 agent.put(value);
                 view = view.map(cluster -> cluster.with(value));
             }
+            case Step.DateWatermark(var watermark) -> take(new Step.Put(new ClusterView.Value(view.orElseThrow().self(),
+                    Attribute.WATERMARK, watermark.text(Optional.of(WatermarkDate.of(Instant.now()))))), call, facts);
             case Step.Store(var record) -> {
                 agent.store(record);
                 view = view.map(cluster -> cluster.with(record));
@@ -357,7 +361,7 @@ final class CallLoop {
             case Step.Promote() -> server.promote();
             case Step.Checkpoint(int times) -> server.checkpoint(times);
             case Step.EnsureRole() -> server.ensureRole();
-            case Step.CreateSlot(var name) -> server.createSlot(name);
+            case Step.CreateSlot(var name, boolean keepsWal) -> server.createSlot(name, keepsWal);
             case Step.AdvanceSlot(var name, long position) -> server.advanceSlot(name, position);
             case Step.DropSlot(var name) -> server.dropSlot(name);
             case Step.GiveUpSlot(var name) -> server.giveUpSlot(name);

@@ -33,7 +33,7 @@ final class OwnHoldings {
         var wanted = Holdings.parse(round.view().value(round.record().primary(), Attribute.HOLDINGS))
                 .orElse(Holdings.NONE).copied();
         return new Holdings(List.of(), slots.stream().filter(slot -> slot.kind() == Upkeep.Kind.SYNCED
-                        || slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0).map(Slot::name)
-                .filter(wanted::contains).toList(), List.of());
+                        || slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0
+                        || Slots.isCopyOfUnused(round, slot)).map(Slot::name).filter(wanted::contains).toList(), List.of());
     }
 }

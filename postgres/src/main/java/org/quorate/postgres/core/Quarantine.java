@@ -72,7 +72,7 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
         Flaw.ofMemberAhead(round).filter(had -> Watermark.of(round.view())
                         .filter(old -> old.generation() == had.generation() && old.position() >= had.position())
                         .isEmpty())
-                .ifPresent(had -> round.then(Watermarks.write(round, had.text())));
+                .ifPresent(had -> round.then(Watermarks.write(round, had.text(Optional.empty()))));
         return stopped ? round.succeed() : shutdown.advance(round).awaitOrSucceed();
     }
 
@@ -84,7 +84,8 @@ record Quarantine(Shutdown shutdown, Repairs repairs) {
             return Proof.REMEDY;
         }
         if (!round.hasLeader()) {
-            return "'quorate postgres promote' makes it the database all the same, and loses the later commits";
+            return "a node that has the later commits must take over; to give them up instead,"
+                    + " 'quorate postgres promote' makes this copy the database";
         }
         return isPrimarysCopy(round) && flaw.kind() != Flaw.Kind.DAMAGED
                 ? Proof.CLONE + "; to go back to it, stop the service and see 'quorate postgres promote'"

@@ -36,6 +36,8 @@ final class Slots {
     private static final String FAILOVER = "+failover";
     /** In the list, precedes the name of each such slot. */
     private static final String LOGICAL = "@";
+    /** In the list, precedes the name of a physical slot that keeps no WAL, because no consumer has used it yet. */
+    private static final String UNUSED = "=";
     private static final Pattern ENTRY = Pattern.compile("([a-z0-9_]+):([0-9]{1,11})");
 
     private Slots() {}
@@ -78,7 +80,7 @@ final class Slots {
         Stream.concat(others.stream().filter(node -> view.state(node).equals(NodeState.REPLICA)).map(Slots::nameOf),
                         forArchive.stream())
                 .filter(name -> kept.stream().noneMatch(slot -> slot.name().equals(name)))
-                .forEach(name -> round.then(new Step.CreateSlot(name)));
+                .forEach(name -> round.then(new Step.CreateSlot(name, true)));
     }
 
     /** The nodes that may run an instance. While the service has all of its instances, a spare node may not. */
@@ -106,7 +108,9 @@ final class Slots {
                 .map(slot -> " " + slot.name() + ":" + (slot.restart() >> STEP_BITS));
         var logical = slots.stream().filter(slot -> isCopied(slot) && !slot.lost())
                 .map(slot -> " " + LOGICAL + slot.name());
-        Stream.concat(physical, logical)
+        var unused = slots.stream().filter(slot -> isUnused(slot) && !isOwn(slot))
+                .map(slot -> " " + UNUSED + slot.name());
+        Stream.of(physical, logical, unused).flatMap(entries -> entries)
                 .forEach(entry -> text.append(text.length() + entry.length() <= LONGEST_LIST ? entry : ""));
         return text.toString();
     }
@@ -118,8 +122,18 @@ final class Slots {
 
     /** Those of a primary's slots that its replicas are to copy. */
     static List<Slot> offered(Round round, List<Slot> slots) {
-        String list = list(round, slots);
-        return slots.stream().filter(slot -> isCopied(slot) || list.contains(" " + slot.name() + ":")).toList();
+        String list = list(round, slots) + " ";
+        return slots.stream().filter(slot -> isCopied(slot) || list.contains(" " + slot.name() + ":")
+                || list.contains(" " + UNUSED + slot.name() + " ")).toList();
+    }
+
+    private static boolean isUnused(Slot slot) {
+        return slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() == 0 && !slot.lost();
+    }
+
+    /** Whether a replica's slot stands for an unused one of the primary. A consumer may have used it here. */
+    static boolean isCopyOfUnused(Round round, Slot slot) {
+        return slot.kind() == Upkeep.Kind.PHYSICAL && !slot.lost() && namesAfter(UNUSED, round).contains(slot.name());
     }
 
     private static boolean isCopied(Slot slot) {
@@ -147,8 +161,8 @@ final class Slots {
 
     /** A logical slot of the primary that this replica's promotion would lose. */
     static Optional<String> uncopied(Round round) {
-        return round.upkeep().flatMap(upkeep -> words(round).stream().filter(word -> word.startsWith(LOGICAL))
-                .map(word -> word.substring(LOGICAL.length())).filter(name -> upkeep.slots().stream().noneMatch(slot ->
+        return round.upkeep().flatMap(upkeep -> namesAfter(LOGICAL, round).stream()
+                .filter(name -> upkeep.slots().stream().noneMatch(slot ->
                         slot.name().equals(name) && slot.kind() == Upkeep.Kind.SYNCED && !slot.lost())).findFirst());
     }
 
@@ -165,6 +179,7 @@ final class Slots {
         }
         wanted.remove(nameOf(round.self()));
         var missing = new TreeSet<>(wanted.keySet());
+        missing.addAll(namesAfter(UNUSED, round));
         var known = new TreeSet<>(wanted.keySet());
         long replayed = WalEnd.replayed(round);
         for (var slot : upkeep.slots()) {
@@ -174,7 +189,7 @@ final class Slots {
                 continue;
             }
             known.add(slot.name());
-            if (slot.active() || slot.kind() == Upkeep.Kind.SYNCED) {
+            if (slot.active() || slot.kind() == Upkeep.Kind.SYNCED || isCopyOfUnused(round, slot)) {
                 continue;
             }
             if (!copy || slot.lost() || slot.restart() == 0) {
@@ -183,8 +198,9 @@ final class Slots {
                 round.then(new Step.AdvanceSlot(slot.name(), Math.min(wanted.get(slot.name()), replayed)));
             }
         }
+        known.addAll(missing);
         remember(round, known.stream());
-        missing.forEach(name -> round.then(new Step.CreateSlot(name)));
+        missing.forEach(name -> round.then(new Step.CreateSlot(name, wanted.containsKey(name))));
     }
 
     private static void remember(Round round, Stream<String> names) {
@@ -196,6 +212,11 @@ final class Slots {
 
     private static List<String> words(Round round) {
         return List.of(round.view().value(round.record().primary(), Attribute.SLOTS).split(" "));
+    }
+
+    private static List<String> namesAfter(String sign, Round round) {
+        return words(round).stream().filter(word -> word.startsWith(sign)).map(word -> word.substring(sign.length()))
+                .toList();
     }
 
     private static SortedMap<String, Long> published(Round round) {

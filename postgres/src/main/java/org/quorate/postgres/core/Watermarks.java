@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.config.postgres.WatermarkDate;
 import org.quorate.postgres.core.fact.Attribute;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
@@ -70,7 +71,14 @@ final class Watermarks {
             generation = one.generation();
             written = round.now;
         });
-        return next.map(one -> write(round, one.text()));
+        return next.map(one -> isLive(round) ? new Step.DateWatermark(one)
+                : write(round, one.text(WatermarkDate.in(round.view().value(round.self(), Attribute.WATERMARK)))));
+    }
+
+    /** Any other copy may have got its last WAL long ago, and so keeps the date that it has. */
+    private static boolean isLive(Round round) {
+        return round.server().is(Server.Phase.PRIMARY)
+                || round.server().helpers().receiver() == Server.Receiver.STREAMING;
     }
 
     /** The watermark of a former primary would keep a backup or clone, which may be older, from following. */

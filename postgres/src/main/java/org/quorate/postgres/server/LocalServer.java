@@ -372,8 +372,9 @@ public final class LocalServer {
     }
 
     /** Creates a physical slot. */
-    public void createSlot(String name) throws IOException {
-        sessions.give(queries -> queries.call("pg_create_physical_replication_slot", Sql.literal(name), "true"));
+    public void createSlot(String name, boolean keepsWal) throws IOException {
+        sessions.give(queries -> queries.call("pg_create_physical_replication_slot", Sql.literal(name),
+                Boolean.toString(keepsWal)));
     }
 
     /** Advances a physical slot. */

@@ -38,7 +38,8 @@ class FlawTest {
           b | 5          | 1 5 3 100 replica | ''    | a    | REPLACED | it has had a later timeline
           a | 4          | 1 5 2 500 primary | ''    | a    | REPLACED | it has had a later mark
           a | 5          | 1 2 2 900 primary | ''    | a    |          | a later order has chosen this history
-          a | 5          | 2 5 2 900 primary | ''    | a    |          | the watermark has an unknown format
+          a | 5          | 3 5 2 900 primary | ''    | a    |          | the watermark has an unknown format
+          a | 5 | 2 5 2 501 primary 2026-03-01T14:05:00Z | '' | a | REPLACED | one with a date counts alike
           a | 5          | ''                | 5 501 | a    | REPLACED | a member has more than its primary
           b | 5          | ''                | 5 501 | a    |          | a member may have less than its primary
           a | 5          | ''                | 4 501 | a    |          | that position is of another generation

@@ -20,6 +20,7 @@ import org.quorate.postgres.core.fact.PrimaryRecord;
 import org.quorate.postgres.core.fact.Server;
 import org.quorate.postgres.core.fact.Session;
 import org.quorate.postgres.core.fact.Standbys;
+import org.quorate.postgres.core.fact.Watermark;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.step.Step;
 import org.quorate.time.Moment;
@@ -127,6 +128,28 @@ class InstanceTest {
         instance.begin(new Call(Call.Action.DEMOTE, "", 2, Moment.START));
 
         assertThat(instance.failed(facts, new Step.Await(true), "unreadable").result()).isEqualTo(result);
+    }
+
+    @Test
+    void aWatermarkIsDatedByARunningPrimaryAndKeepsThatDateAtAStop() {
+        var mark = Mark.of(2, Mark.Phase.FOLLOWING);
+        var wiring = Wiring.sending(Standbys.NONE, List.of());
+        var watermarks = new Watermarks();
+        var running = facts(1, mark, Server.Phase.PRIMARY, wiring, Session.Replay.NONE);
+        var view = running.view().map(old -> old.with(new ClusterView.Value("a", Attribute.STATE, "2 primary"))
+                .with(new ClusterView.Value("a", Attribute.WATERMARK, "2 1 1 0 replica 2026-03-01T14:05:00Z")));
+        var check = new Round(OPTIONS, CHECK,
+                new Facts(view, running.data(), running.server(), Job.NONE, Optional.empty()), Moment.START);
+        var stop = new Round(OPTIONS, new Call(Call.Action.STOP, "", 2, Moment.START), new Facts(view, running.data(),
+                facts(1, mark, Server.Phase.ABSENT, wiring, Session.Replay.NONE).server(), Job.NONE, Optional.empty()),
+                Moment.START);
+
+        watermarks.observe(check);
+
+        assertThat(watermarks.addTo(check.succeed())).hasSize(2)
+                .startsWith(new Step.DateWatermark(new Watermark(2, 1, 0, true)));
+        assertThat(watermarks.addTo(stop.succeed())).hasSize(2)
+                .startsWith(Watermarks.write(stop, "2 2 1 0 primary 2026-03-01T14:05:00Z"));
     }
 
     @ParameterizedTest

@@ -30,7 +30,8 @@ class OwnHoldingsTest {
     private static Holdings of(String self, List<Upkeep.Slot> slots) {
         var nodes = List.of("a", "b");
         var view = new ClusterView(self, true, nodes, nodes, PrimaryRecord.parse("1 7 17 5432 1 1 a b").orElseThrow(),
-                List.of(new ClusterView.Value("a", Attribute.HOLDINGS, "1 sole= copied=s unlogged=")));
+                List.of(new ClusterView.Value("a", Attribute.HOLDINGS, "1 sole= copied=s unlogged="),
+                        new ClusterView.Value("a", Attribute.SLOTS, "quorate_a:0 =s")));
         var upkeep = new Upkeep(slots, true, new TreeMap<>(), "", List.of(), false, true, false, Archiver.OFF);
         var server = new Server(self.equals("a") ? Server.Phase.PRIMARY : Server.Phase.STANDBY, true, false, 5432,
                 Wiring.DETACHED, Server.Helpers.NONE, Server.Checkpoints.NONE,
@@ -49,11 +50,12 @@ class OwnHoldingsTest {
         a | s         | FAILOVER | 9          | false | copied | PostgreSQL copies it
         a | s         | SYNCED   | 9          | false | copied | it has come through a failover before
         a | s         | PHYSICAL | 9          | false | copied | the cluster copies it
-        a | s         | PHYSICAL | 0          | false | sole   | a copy would keep WAL that the original does not
+        a | s         | PHYSICAL | 0          | false | copied | its copy keeps no WAL either
         a | quorate_b | PHYSICAL | 0          | false | none   | the next primary makes its own
         b | s         | SYNCED   | 9          | false | copied | it is a copy
         b | s         | SYNCED   | 9          | true  | none   | the copy is invalid
         b | s         | PHYSICAL | 9          | false | copied | the cluster has made the copy
+        b | s         | PHYSICAL | 0          | false | copied | the original keeps no WAL either
         b | s         | FAILOVER | 9          | false | none   | it is left from when b was the primary
         b | mine      | PHYSICAL | 9          | false | none   | somebody has created it on the replica
         """)

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -60,20 +61,27 @@ class QuarantineTest {
     @ParameterizedTest
     @CsvSource({"c, true", "a, false"})
     void aDamagedCopyOfThePrimaryIsRepairedOnceNobodyCountsOnIt(String member, boolean repaired) {
-        assertThat(start("primary", "3 damaged", member, Server.Phase.ABSENT, Call.Action.STATUS).stream()
+        assertThat(start("primary", "3 damaged", member, Server.Phase.ABSENT, Call.Action.STATUS, "5 primary").stream()
                 .anyMatch(Step.AskSource.class::isInstance)).isEqualTo(repaired);
     }
 
-    private static List<Step> start(String role, String mark, String member, Server.Phase phase) {
-        return start(role, mark, member, phase, Call.Action.START);
+    @Test
+    void withoutAPrimaryADamagedCopyAsksForAnotherNodeFirst() {
+        assertThat(start("replica", "3 damaged", "a", Server.Phase.ABSENT, Call.Action.STATUS, "").toString())
+                .containsSubsequence("damaged WAL", "must take over", "'quorate postgres promote'");
     }
 
-    private static List<Step> start(String role, String mark, String member, Server.Phase phase, Call.Action action) {
+    private static List<Step> start(String role, String mark, String member, Server.Phase phase) {
+        return start(role, mark, member, phase, Call.Action.START, "5 primary");
+    }
+
+    private static List<Step> start(String role, String mark, String member, Server.Phase phase, Call.Action action,
+            String stateOfB) {
         var nodes = List.of("a", "b", "c");
         var view = new ClusterView("a", true, nodes, nodes,
                 new PrimaryRecord(5, "7", 15, 5432, 2, 1, "b", List.of(member)),
                 List.of(new ClusterView.Value("a", Attribute.WATERMARK, "1 3 1 900 " + role),
-                        new ClusterView.Value("b", Attribute.STATE, "5 primary")));
+                        new ClusterView.Value("b", Attribute.STATE, stateOfB)));
         var data = new Data(Data.Content.DATABASE, new Control("7", 15, Control.State.ARCHIVE_RECOVERY, 1, 400, 500),
                 Mark.parse(mark), List.of(Data.Flag.STANDBY_SIGNAL), 1, new TreeMap<>(), 0, List.of(),
                 new Inventory.OnDisk(List.of(), 500, "a"));

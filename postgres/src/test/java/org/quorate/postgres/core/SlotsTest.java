@@ -38,6 +38,10 @@ class SlotsTest {
         quorate_a:0 s:3       | PHYSICAL 4        | true  | -         | no slot goes back
         quorate_a:0 s:3       | PHYSICAL 1 active | true  | -         | a slot in use is left to its user
         quorate_a:0 s:3       | PHYSICAL 0 lost   | true  | drop      | an invalid copy is made anew
+        quorate_a:0 =s        | -                 | false | unused    | the copy of an unused slot keeps no WAL
+        quorate_a:0 =s        | PHYSICAL 0        | true  | -         | that copy stays
+        quorate_a:0 s:3       | PHYSICAL 0        | true  | drop      | it is made anew once the original is used
+        quorate_a:0 =s        | PHYSICAL 1        | true  | -         | a consumer may have used the copy
         quorate_a:0           | PHYSICAL 1        | true  | drop      | the primary no longer has it
         quorate_a:0           | PHYSICAL 1        | false | -         | it was created on the replica
         quorate_a:0           | LOGICAL 1         | true  | drop      | it is left from being the primary
@@ -64,7 +68,7 @@ class SlotsTest {
 
     private static Stream<String> words(Step step) {
         return switch (step) {
-            case Step.CreateSlot _ -> Stream.of("create");
+            case Step.CreateSlot create -> Stream.of(create.keepsWal() ? "create" : "unused");
             case Step.DropSlot _ -> Stream.of("drop");
             case Step.AdvanceSlot advance -> Stream.of("advance " + advance.position() / STEP);
             default -> Stream.empty();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.quorate.config.postgres.WatermarkDate;
 import org.quorate.postgres.core.Call;
 import org.quorate.postgres.core.Instance;
 import org.quorate.postgres.core.fact.Attribute;
@@ -225,6 +226,7 @@ final class Machine {
         boolean mayFail = step instanceof Step.Put || step instanceof Step.WriteMark || step instanceof Step.Configure
                 || step instanceof Step.StartServer || step instanceof Step.Promote
                 || step instanceof Step.RecoverServer || step instanceof Step.NoteConfirmed
+                || step instanceof Step.DateWatermark
                 || step instanceof Step.Await && call.orElseThrow().action() == Call.Action.DEMOTE;
         if (mayFail && world.strikes(0.005) || !carryOut(step)) {
             world.trace("    which fails");
@@ -239,6 +241,8 @@ final class Machine {
                 world.put(value);
                 view = view.map(cluster -> cluster.with(value));
             }
+            case Step.DateWatermark(var watermark) -> carryOut(new Step.Put(new ClusterView.Value(name,
+                    Attribute.WATERMARK, watermark.text(Optional.of(WatermarkDate.of(world.commits.now()))))));
             case Step.Store(var record) -> {
                 view = view.map(cluster -> cluster.with(record));
                 return world.store(this, record);
@@ -306,7 +310,7 @@ final class Machine {
             case Step.EndJob() -> job = Job.NONE;
             case Step.Await(boolean cluster) -> view = cluster ? Optional.of(world.view(name)) : view;
             case Step.Answer answer -> end(answer.result());
-            case Step.CreateSlot(var slot) -> disk.room.create(slot);
+            case Step.CreateSlot(var slot, _) -> disk.room.create(slot);
             case Step.AdvanceSlot(var slot, long position) -> disk.room.advance(slot, position);
             case Step.DropSlot(var slot) -> disk.room.slots.remove(slot);
             case Step.GiveUpSlot(var slot) -> {

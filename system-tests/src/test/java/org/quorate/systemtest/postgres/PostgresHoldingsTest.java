@@ -46,9 +46,9 @@ class PostgresHoldingsTest extends OnPostgresNodes {
         in("postgres", "create database \"a/b?c=d 店\"");
         in(ODD, "create unlogged table \"x, y\" as select 1; create unlogged table empty (i int primary key)");
 
-        cluster.checkUntil(() -> holdings(b).contains("copied=barman") && holdings(a).endsWith("public.n"));
+        cluster.checkUntil(() -> holdings(b).contains("copied=barman,idle") && holdings(a).endsWith("public.n"));
 
-        assertThat(holdings(a)).isEqualTo("1 sole=cdc,idle copied=barman"
+        assertThat(holdings(a)).isEqualTo("1 sole=cdc copied=barman,idle"
                 + " unlogged=\"a/b?c=d 店\".public.\"x, y\",closed.*,postgres.public.cache,postgres.public.n");
         a.succeeds("demote");
         a.succeeds("stop");
@@ -60,12 +60,13 @@ class PostgresHoldingsTest extends OnPostgresNodes {
 
         switchOver(a, b);
         cluster.awaitSynchronous(a);
-        assertThat(b.sql(SLOTS) + " " + b.sql("select count(*) from cache")).isEqualTo("barman 0");
+        assertThat(b.sql(SLOTS) + " " + b.sql("select count(*) from cache")).isEqualTo("barman idle 0");
+        assertThat(b.sql("select slot_name from pg_replication_slots where restart_lsn is null")).isEqualTo("idle");
         b.sql("insert into cache default values");
         cluster.checkUntil(() -> holdings(b).endsWith("unlogged=postgres.public.cache,postgres.public.n"));
         b.sql("alter table cache set logged; drop sequence n");
-        cluster.checkUntil(() -> holdings(b).equals("1 sole= copied=barman unlogged=")
-                && holdings(a).equals("1 sole= copied=barman unlogged="));
+        cluster.checkUntil(() -> holdings(b).equals("1 sole= copied=barman,idle unlogged=")
+                && holdings(a).equals("1 sole= copied=barman,idle unlogged="));
     }
 
     /** By a file, since the name need not fit the encoding of a command line. */

@@ -61,13 +61,14 @@ class PostgresLayoutTest extends OnPostgresNodes {
 
         switchOver(a, b);
 
-        cluster.checkUntil(() -> a.sql(SLOTS, 10).out().equals("barman\n"));
+        // The slot that was created on the replica is now one of the primary's.
+        cluster.checkUntil(() -> a.sql(SLOTS, 10).out().equals("barman own\n"));
         writeWal(b, 20);
         b.sql("select pg_replication_slot_advance('barman', pg_current_wal_flush_lsn())");
         cluster.checkUntil(() -> a.sql("select restart_lsn >= '0/1000000' from pg_replication_slots"
                 + " where slot_name = 'barman'").equals("t"));
         b.sql("select pg_drop_replication_slot('barman')");
-        cluster.checkUntil(() -> a.sql(SLOTS).isEmpty());
+        cluster.checkUntil(() -> a.sql(SLOTS).equals("own"));
         assertThat(b.sql(SLOTS)).isEqualTo("own");
     }
 

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -173,6 +175,22 @@ class PostgresProofTest extends OnPostgresNodes {
         assertThat(b.sql(COUNT)).isEqualTo("7");
     }
 
+    /** The primary's clock is an hour ahead, so its order seems to follow the commits that the copy has made since. */
+    @Test
+    void aSlowClockDoesNotLetAnOrderGiveUpLaterCommits() throws IOException {
+        var ordered = Instant.now().plus(Duration.ofHours(1));
+        forkAtOnePosition(DEBIAN);
+        a.asOwner("echo 1 " + position(a) + " " + ordered.toEpochMilli() + " > data/quorate.ordered");
+        a.sql("""
+                create function public.clock_timestamp() returns timestamptz
+                    return pg_catalog.clock_timestamp() + interval '1 hour';
+                alter role quorate_replication set search_path = public, pg_catalog""");
+
+        b.succeeds("start");
+
+        assertKept(b, b.name + " has 111 commits from .*");
+    }
+
     /** The record hides the member that has confirmed the last commits. */
     @OnOldestAndNewest
     void aReplicaThatHasConfirmedCommitsIsKeptIfTheElectionPassesItOver(Path programs) throws IOException {
@@ -234,16 +252,21 @@ class PostgresProofTest extends OnPostgresNodes {
     void anOldPrimaryWhoseLastCommitsWereWaitingIsRewoundByItself(Path programs) throws IOException {
         createQuiet(programs, 2);
         commit(a, 3);
-        b.stopReceiving();
-        assertThat(a.sql("insert into t values (0)", 1).status()).isNotZero();
-        a.cutPower();
 
-        cluster.promote(b);
-        a.succeeds("start");
-        cluster.awaitSynchronous(a);
+        failOverWhileACommitWaits();
 
         assertThat(a.rows()).isEqualTo("1 2 3");
         assertThat(a.log()).contains("rewinding").doesNotContain("is kept", "cloning " + a.data);
+    }
+
+    /** Returns once the old primary follows the new one. */
+    private void failOverWhileACommitWaits() {
+        b.stopReceiving();
+        assertThat(a.sql("insert into t values (0)", 1).status()).isNotZero();
+        a.cutPower();
+        cluster.promote(b);
+        a.succeeds("start");
+        cluster.awaitSynchronous(a);
     }
 
     @OnOldestAndNewest
@@ -320,12 +343,7 @@ class PostgresProofTest extends OnPostgresNodes {
     void aRewoundReplicaIsNotCondemnedForThePageOfTheFork(Path programs) throws IOException {
         createQuiet(programs, 2);
         commitUntilOffset(a, 6000);
-        b.stopReceiving();
-        assertThat(a.sql("insert into t values (0)", 1).status()).isNotZero();
-        a.cutPower();
-        cluster.promote(b);
-        a.succeeds("start");
-        cluster.awaitSynchronous(a);
+        failOverWhileACommitWaits();
         commit(b, 100);
         commitUntilOffset(b, 100);
 

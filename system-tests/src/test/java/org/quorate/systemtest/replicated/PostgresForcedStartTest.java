@@ -5,6 +5,7 @@ import static org.quorate.systemtest.replicated.PostgresRecipe.sql;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,8 @@ class PostgresForcedStartTest {
             commit(2, 4);
             assertKept(2, "3", "4");
             nodes.awaitCheck(2, "is kept, because it may have acknowledged commits");
+            assertThat(words(2, "quorate service move db node1"))
+                    .containsPattern("the agent on node1 says: .* is kept");
         }
     }
 
@@ -66,7 +69,9 @@ class PostgresForcedStartTest {
     void overruledNodeThatGoesOnIsARival(@TempDir Path folder) throws IOException {
         try (var _ = bootPair(folder, "postgres-rivals")) {
             commitOnNode1Alone();
+            var alone = Instant.now();
             forceNode2();
+            awaitDate(2, alone);
             bootOnly(1);
             commit(1, 4);
 
@@ -76,7 +81,10 @@ class PostgresForcedStartTest {
             assertThat(words(1, START.formatted(2) + " --force")).contains("stop that service first");
             // The order warns that it cannot be stored yet.
             nodes.run(1, "quorate service stop db");
-            nodes.sh(1, FORCE.formatted(2));
+            String preview = nodes.sh(1, FORCE.formatted(2));
+            System.out.println(preview);
+            PAIR.forEach(node -> assertThat(preview).containsPattern("The copy on node" + node
+                    + ": has gone on separately since .*still changing at 2"));
             commit(2, 5);
             assertKept(2, "3", "5");
         }
@@ -94,10 +102,12 @@ class PostgresForcedStartTest {
             nodes.sh(2, "kill -s CONT " + receiver);
             awaitWords(2, START.formatted(2), "The copy on node2: may lack commits; [^.]*last commit at");
 
-            var refusal = nodes.run(2, FORCE.formatted(2));
+            for (String command : List.of(START, FORCE)) {
+                assertThat(nodes.run(2, command.formatted(2)).err()).doesNotContain("--override")
+                        .contains("nothing was changed", "'quorate postgres promote db node2'");
+            }
+            assertThat(words(2, "quorate status")).contains("the score -1 (may lack commits; waiting for node1)");
 
-            System.out.println(refusal.out() + refusal.err());
-            assertThat(refusal.err()).contains("nothing was changed", "'quorate postgres promote db node2'");
             nodes.sh(2, "quorate postgres promote db node2 --override data-loss");
             commit(2, 2);
         }
@@ -112,6 +122,8 @@ class PostgresForcedStartTest {
     private void commitOnNode1Alone() throws IOException {
         PostgresRecipe.setUp(nodes);
         nodes.update(" post_join_delay=\"20\"", "");
+        nodes.await("the date of node1's copy", () -> words(2, "cat /var/lib/cluster/rgmanager.attributes")
+                .matches(".* primary 20.*"));
         nodes.blade(2).powerOff();
         commit(1, 1);
     }
@@ -122,8 +134,15 @@ class PostgresForcedStartTest {
                 "The copy on node2: [^.]*last commit at 2\\S+; this data and its record may be outdated");
         String preview = nodes.sh(2, FORCE.formatted(2));
         System.out.println(preview);
-        assertThat(preview).contains("service:db: it gets a primary on node2", "its age is not known");
+        assertThat(preview).contains("service:db: it gets a primary on node2")
+                .containsPattern("The copy on node1: .*still changing at 2\\S+; it may have later writes");
         commit(2, 3);
+    }
+
+    private void awaitDate(int node, Instant since) {
+        nodes.await("the time of its writes", () -> nodes.run(node,
+                "grep -aoE '20[0-9-]{8}T[0-9:]{8}Z' /var/lib/cluster/rgmanager.attributes").out().lines()
+                .map(Instant::parse).anyMatch(since::isBefore));
     }
 
     private void awaitWords(int node, String command, String regex) {

@@ -7,6 +7,7 @@ import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.Data;
 import org.quorate.postgres.core.fact.Mark;
 import org.quorate.postgres.core.fact.PrimaryRecord;
+import org.quorate.postgres.core.fact.Watermark;
 import org.quorate.postgres.core.fact.Wiring;
 import org.quorate.postgres.core.proof.Confirmations;
 
@@ -14,6 +15,9 @@ import org.quorate.postgres.core.proof.Confirmations;
 public sealed interface Step {
     /** Sets an attribute, or deletes it if the text is empty. */
     record Put(ClusterView.Value value) implements Step {}
+
+    /** Sets this node's watermark, with the present time as its date. */
+    record DateWatermark(Watermark watermark) implements Step {}
 
     /** Returns once every later primary will read the record. After a failure, it may be stored or not. */
     record Store(PrimaryRecord record) implements Step {}
@@ -88,8 +92,8 @@ public sealed interface Step {
     /** Creates the role for replication, or gives it its password and rights back. */
     record EnsureRole() implements Step {}
 
-    /** Creates a physical slot that keeps WAL at once. */
-    record CreateSlot(String name) implements Step {}
+    /** Creates a physical slot that keeps WAL at once, or only when a consumer has connected. */
+    record CreateSlot(String name, boolean keepsWal) implements Step {}
 
     /** Lets a slot give up the WAL before a position. */
     record AdvanceSlot(String name, long position) implements Step {}

@@ -120,6 +120,12 @@ public record Rivals(SortedMap<Integer, StoredAttributes> copies) {
                 .filter(copy -> known(copy).equals(known(own))).max(Comparator.comparing(StoredAttributes::stamp)));
     }
 
+    /** A manager's stored attribute, as its own side has it. */
+    public Optional<String> value(int node, String name) {
+        return newestOfSide(node).stream().flatMap(copy -> copy.values().stream())
+                .filter(one -> one.node() == node && one.name().equals(name)).map(NodeAttribute::value).findFirst();
+    }
+
     /** The ids of the forced starts that only the rivals of this copy know. */
     List<String> unknownTo(StoredAttributes copy) {
         var known = known(copy);

@@ -12,6 +12,7 @@ import org.quorate.agents.OcfName;
 import org.quorate.api.rgmanager.Instance;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.config.postgres.Holdings;
+import org.quorate.config.postgres.WatermarkDate;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.request.RefusalReasons;
@@ -72,7 +73,8 @@ record InstanceRows(Instances instances) {
     private Instance on(int node) {
         return new Instance(instances.service(), node, state(node),
                 instances.promotion().score(node).filter(_ -> instances.mayRun(node)).map(String::valueOf).orElse(""),
-                note(node));
+                Stream.concat(Stream.of(note(node)), lastChange(node)).filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining("; ")));
     }
 
     private String state(int node) {
@@ -116,6 +118,18 @@ record InstanceRows(Instances instances) {
                                 .stream()));
         return instances.fault(node).or(() -> instances.unwanted(node)).orElseGet(() -> Stream.of(outdated, ofAgents,
                 doubt(node).stream()).flatMap(some -> some).collect(Collectors.joining("; ")));
+    }
+
+    /** Dates a copy that has no instance to do so, while an administrator may have to choose between copies. */
+    private Stream<String> lastChange(int node) {
+        if (instances.runs(node) || context().attributes().isComplete()) {
+            return Stream.empty();
+        }
+        var rivals = context().attributes().rivals();
+        return context().configuration().replicated().promoted(instances.service()).stream()
+                .map(WatermarkDate::attribute)
+                .flatMap(name -> (rivals.exist() ? rivals.value(node, name) : context().attribute(node, name)).stream())
+                .flatMap(text -> WatermarkDate.in(text).stream()).map(time -> "its data was still changing at " + time);
     }
 
     /** What an agent cannot know when it calls its copy fit. */
