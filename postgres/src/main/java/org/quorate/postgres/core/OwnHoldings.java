@@ -34,6 +34,7 @@ final class OwnHoldings {
                 .orElse(Holdings.NONE).copied();
         return new Holdings(List.of(), slots.stream().filter(slot -> slot.kind() == Upkeep.Kind.SYNCED
                         || slot.kind() == Upkeep.Kind.PHYSICAL && slot.restart() > 0
-                        || Slots.isCopyOfUnused(round, slot)).map(Slot::name).filter(wanted::contains).toList(), List.of());
+                        || Slots.isCopyOfUnused(round, slot)).map(Slot::name)
+                .filter(wanted::contains).toList(), List.of());
     }
 }
