@@ -37,8 +37,9 @@ class PostgresOverrideTest {
 
                 nodes.await("the wait for node1", () -> words(nodes, 3, "quorate status")
                         .contains("it has power, so its fencing waits"));
-                assertThat(words(nodes, 3, "quorate status")).contains("quorate node fence node1")
-                        .doesNotContain("fence confirm");
+                assertThat(words(nodes, 3, "quorate status")).as("no confirmation while it has power")
+                        .contains("quorate node fence node1, or cut its power and run quorate fence confirm node1")
+                        .containsOnlyOnce("fence confirm");
                 nodes.sh(1, "test -e /run/same-boot");
 
                 nodes.sh(3, "quorate node fence node1 --force");
