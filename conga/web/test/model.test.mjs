@@ -162,31 +162,23 @@ for (const [kind, root, base, active, listed] of [
     assert.equal(model.listing(draft, model.nodesOf).map(describe).join(', '), listed);
   });
 
-for (const [why, action, steps] of [
-  [
-    'the task, the join and rgmanager',
-    'reboot-and-wait',
-    'running up member,- down offline,succeeded up offline,succeeded up joining,succeeded up member',
-  ],
-  ['the absence of a node with an older ricci', 'reboot', 'succeeded up member,- down offline,succeeded up member'],
-]) {
-  test(`a reboot waits for ${why}`, () => {
-    const states = steps.split(',').map((step) => {
-      const [task, ricci, node] = step.split(' ');
-      return {
-        tasks: task === '-' ? [] : [{ task: { id: 'a', state: task } }],
-        agents: { n1: ricci === 'up' ? '' : 'silent' },
-        status: {
-          nodes: [{ name: 'n1', state: node === 'offline' ? node : 'member', rgmanager: node === 'member' }],
-          services: [],
-          instances: [],
-        },
-      };
-    });
-    const isBack = model.returnOf('n1', states[0], { id: 'a', operation: { action } });
-    assert.equal(states.findIndex(isBack), states.length - 1);
+test('a reboot waits for the task, the join and rgmanager', () => {
+  const steps = 'running up member,- down offline,succeeded up offline,succeeded up joining,succeeded up member';
+  const states = steps.split(',').map((step) => {
+    const [task, ricci, node] = step.split(' ');
+    return {
+      tasks: task === '-' ? [] : [{ task: { id: 'a', state: task } }],
+      agents: { n1: ricci === 'up' ? '' : 'silent' },
+      status: {
+        nodes: [{ name: 'n1', state: node === 'offline' ? node : 'member', rgmanager: node === 'member' }],
+        services: [],
+        instances: [],
+      },
+    };
   });
-}
+  const isBack = model.returnOf('n1', states[0], { id: 'a' });
+  assert.equal(states.findIndex(isBack), states.length - 1);
+});
 
 test('draws a failover from the last heartbeat to the last start, without the word of the lost side', () => {
   const event = (atMs, kind, seer, values) => ({ atMs, kind, seenBy: [seer], values });

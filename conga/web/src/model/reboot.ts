@@ -5,13 +5,11 @@ import { type ClusterState, type Task } from '../types';
 export function returnOf(name: string, before: ClusterState, ordered: Task) {
   const nodeIn = (state: ClusterState) => state.status.nodes.find((one) => one.name === name);
   const was = nodeIn(before);
-  // The task of an older ricci ends at once, so only the node's absence shows its reboot.
-  const byTask = ordered.operation.action === 'reboot-and-wait';
   let rebooted = false;
   return (state: ClusterState) => {
     const task = state.tasks.find((one) => one.task.id === ordered.id)?.task;
     if (task?.state === 'failed') throw new Error(`${name}: ${task.output}`);
-    rebooted ||= byTask ? task?.state === 'succeeded' : state.agents[name] !== '';
+    rebooted ||= task?.state === 'succeeded';
     if (!rebooted || state.agents[name] !== '') return false;
     if (was?.state !== 'member') return true;
     const { services, instances } = state.status;

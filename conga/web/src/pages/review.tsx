@@ -90,7 +90,7 @@ export function Review() {
 /** The draft that is being applied keeps its preview: its own update would make a new one fail as outdated. */
 let applying: { revision: string; report: CommandReport } | undefined;
 
-/** `quorate` judges the draft, except for a planner, a file, a stopped cluster and nodes with an older ricci. */
+/** `quorate` judges the draft, except for a planner, a file and a stopped cluster. */
 async function preview(revision: string) {
   try {
     if (!isFile() && may('APPLY'))

@@ -26,14 +26,6 @@ import org.quorate.wording.Prose;
 public record HealthProblem(String kind, String severity, String subject, List<String> names, String title,
         String cause, String remedy, long sinceMs, String seenBy, String advice, List<String> related,
         long acceptedUntilMs, String acceptedReason, List<String> command) {
-    /** A ricci of release 0.3.0 sends none of the last five, and one of 0.4.0 no command. */
-    public HealthProblem {
-        advice = advice == null ? kind : advice;
-        related = related == null ? List.of() : related;
-        acceptedReason = acceptedReason == null ? "" : acceptedReason;
-        command = command == null ? List.of() : command;
-    }
-
     /** A problem that has the usual remedy of its kind, and is not accepted. */
     public HealthProblem(String kind, String severity, String subject, List<String> names, String title, String cause,
             String remedy, long sinceMs, String seenBy) {

@@ -62,8 +62,7 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
         if (words.size() == 4 && words.getFirst().equals("login")) {
             return status(system.logIn(words.get(1), words.get(2), words.get(3)));
         }
-        // The luci of an earlier release runs on after an upgrade, and sends only the user and the password.
-        return words.size() == 2 ? status(system.logIn(words.get(0), "", words.get(1))) : REFUSED;
+        return REFUSED;
     }
 
     private static int status(Verdict verdict) {

@@ -28,10 +28,9 @@ public final class OpenApi {
      *
      * @param open    the access rule of routes that need no credentials
      * @param schemes the security schemes, any of which opens the other routes
-     * @param former  the names that schemas had in earlier releases, each with the record that it means now
      */
     public static <A> Map<String, Object> of(String title, Router<A> router, A open, Map<String, Object> schemes,
-            FieldTexts texts, Map<String, Class<?>> former) {
+            FieldTexts texts) {
         var api = new OpenApi(texts);
         var paths = new TreeMap<String, Map<String, Object>>();
         var security = schemes.keySet().stream().sorted().map(name -> Map.of(name, List.of())).toList();
@@ -41,7 +40,6 @@ public final class OpenApi {
             paths.computeIfAbsent(route.path(), _ -> new TreeMap<>())
                     .put(route.method().toLowerCase(Locale.ROOT), operation);
         }
-        former.forEach(api::defineAlias);
         return Map.of("openapi", "3.1.0", "info", Map.of("title", title, "version", Version.NUMBER), "paths", paths,
                 "components", Map.of("schemas", api.schemas, "securitySchemes", schemes));
     }
@@ -94,14 +92,6 @@ public final class OpenApi {
                 default -> throw new IllegalArgumentException("no schema for " + type);
             };
         };
-    }
-
-    /** A copy instead of a reference, so that every generator makes a type of this name with all its fields. */
-    private void defineAlias(String alias, Class<?> type) {
-        String name = define(type);
-        var copy = new TreeMap<>(schemas.get(name));
-        copy.putAll(Map.of("deprecated", true, "description", "A former name of " + name));
-        schemas.put(alias, copy);
     }
 
     private String define(Class<?> type) {

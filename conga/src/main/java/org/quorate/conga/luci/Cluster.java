@@ -152,16 +152,6 @@ final class Cluster implements Closeable {
                 .map(AgentLink::client).findFirst().orElseGet(this::any);
     }
 
-    /** The agents that can act for the cluster as well as the best informed one, which is the first. */
-    List<RicciClient> peersOtherThan(String node) {
-        var known = state().status();
-        return Stream.concat(Stream.of(otherThan(node)), reports().entrySet().stream()
-                .filter(one -> !one.getKey().equals(node) && one.getValue().trouble().isEmpty()
-                        && one.getValue().status().quorum().equals(known.quorum())
-                        && one.getValue().status().servicesKnown() == known.servicesKnown())
-                .map(one -> on(one.getKey()))).distinct().toList();
-    }
-
     RicciClient otherThan(String node) {
         return best(node).map(AgentLink::client)
                 .orElseThrow(() -> ApiException.conflict("no other node is connected; connect one under Nodes"));
@@ -172,36 +162,21 @@ final class Cluster implements Closeable {
                 .orElseThrow(() -> ApiException.conflict(node + " is not connected; connect it under Nodes"));
     }
 
-    /** What the cluster remembers, from the best informed node that can tell. One of release 0.5.0 cannot. */
+    /** What the cluster remembers, from the best informed node that can tell. */
     <T> T recall(String path, Class<T> type) throws IOException {
-        var nodes = bestFirst();
         var troubles = new ArrayList<String>();
-        for (String node : nodes) {
+        for (String node : bestFirst().stream().limit(MOST_FAILURES).toList()) {
             try {
                 return on(node).get(path, type);
-            } catch (ApiException refused) {
-                if (refused.status() != 404) {
-                    troubles.add(refused.getMessage());
-                }
-            } catch (IOException unanswered) {
-                troubles.add(unanswered.getMessage());
-            }
-            if (troubles.size() == MOST_FAILURES) {
-                break;
+            } catch (ApiException | IOException failed) {
+                troubles.add(failed.getMessage());
             }
         }
-        throw unanswered(nodes, troubles);
+        throw unanswered(troubles);
     }
 
-    /**
-     * The failure when none of these nodes has given a record.
-     *
-     * @throws ApiException if the only reason is that each ricci lacks the route
-     */
-    static IOException unanswered(List<String> nodes, List<String> troubles) {
-        if (troubles.isEmpty() && !nodes.isEmpty()) {
-            throw new ApiException(409, "no-record", "The nodes keep no such record yet. Upgrade them.");
-        }
+    /** The failure when no node has given a record. */
+    static IOException unanswered(List<String> troubles) {
         return new IOException(troubles.isEmpty() ? "the console reaches no node" : troubles.getFirst());
     }
 

@@ -74,16 +74,7 @@ final class ClusterApi {
     private Task operateNode(Exchange call) throws IOException {
         var operation = operation(call, "join|leave|reboot|reboot-and-wait|boot-on|boot-off");
         new KnownNames(clusters.of(call)).require(operation);
-        var agent = clusters.of(call).on(operation.subject());
-        try {
-            return start(call, operation, agent);
-        } catch (ApiException refused) {
-            if (refused.status() != 400 || !operation.action().equals("reboot-and-wait")) {
-                throw refused;
-            }
-            // A ricci of release 0.5.0 does not know the action.
-            return start(call, new Operation("reboot", operation.subject(), ""), agent);
-        }
+        return start(call, operation, clusters.of(call).on(operation.subject()));
     }
 
     private Object fence(Exchange call) throws IOException {

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.quorate.api.rgmanager.Explanation;
-import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.editor.DraftApi;
 import org.quorate.conga.editor.WhatIfApi;
 import org.quorate.conga.http.ApiException;
@@ -44,45 +42,16 @@ final class ClusterPredictions {
             steps.add(action.isMaintenance() ? new Plan.Step(action, "", subject)
                     : new Plan.Step(action, subject, call.parameter("target")));
         }
-        try {
-            return cluster.any().send("POST", "effect", new Predictions.Steps(steps), Impact.class);
-        } catch (ApiException refused) {
-            throw orTooOld(refused);
-        }
-    }
-
-    private static ApiException orTooOld(ApiException refused) {
-        return refused.status() == 404 ? ApiException.conflict("ricci is too old to predict; upgrade the nodes")
-                : refused;
+        return cluster.any().send("POST", "effect", new Predictions.Steps(steps), Impact.class);
     }
 
     private static Forecast ask(Cluster cluster, Question asked) throws IOException {
-        try {
-            return cluster.any().send("POST", "what-if", new Question(asked.scenarios(), asked.draft(),
-                    !cluster.state().status().member(), asked.votesOnly()), Forecast.class);
-        } catch (ApiException refused) {
-            throw orTooOld(refused);
-        }
+        return cluster.any().send("POST", "what-if", new Question(asked.scenarios(), asked.draft(),
+                !cluster.state().status().member(), asked.votesOnly()), Forecast.class);
     }
 
     private static List<Predictions.Places> places(Cluster cluster) throws IOException {
-        var status = cluster.state().status();
-        try {
-            return status.servicesKnown() ? List.of(cluster.any().get("places", Predictions.Places[].class))
-                    : List.of();
-        } catch (ApiException refused) {
-            if (refused.status() != 404) {
-                throw refused;
-            }
-            // The ricci of an earlier release explains one service at a time. It does not scrub the reasons.
-            var all = new ArrayList<Predictions.Places>();
-            for (var service : status.services()) {
-                all.add(Predictions.Places.of(service.name(), cluster.any()
-                        .get("explain?service=" + RicciClient.encode(service.name()), Nodes.class).nodes(), _ -> ""));
-            }
-            return all;
-        }
+        return cluster.state().status().servicesKnown()
+                ? List.of(cluster.any().get("places", Predictions.Places[].class)) : List.of();
     }
-
-    private record Nodes(List<Explanation.Node> nodes) {}
 }

@@ -81,15 +81,7 @@ final class ClusterTarget implements ConfigTarget {
 
     @Override
     public List<String> secretParameters(ConfigText config) throws IOException {
-        try {
-            return List.of(cluster.any().send("POST", "secret-parameters", config, String[].class));
-        } catch (ApiException refused) {
-            if (refused.status() != 404) {
-                throw refused;
-            }
-            // The ricci of an earlier release has no such route.
-            return List.of();
-        }
+        return List.of(cluster.any().send("POST", "secret-parameters", config, String[].class));
     }
 
     /** Masks a stored version. */

@@ -3,7 +3,6 @@ package org.quorate.conga.luci;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.command.CommandOrder;
 import org.quorate.conga.command.CommandReport;
@@ -61,7 +60,7 @@ final class CommandApi {
                 update.undoOnFailure(), update.consent());
         call.describe(wanted.line());
         if (!clusters.of(call).state().status().member()) {
-            throw new ApiException(409, ClassicAction.NO_COMMAND, "the cluster is stopped; use draft/apply");
+            throw new ApiException(409, "no-command", "the cluster is stopped; use draft/apply");
         }
         return new CommandOrder(wanted, call.user(), draft.next());
     }
@@ -81,11 +80,7 @@ final class CommandApi {
     }
 
     private Task start(Exchange call, CommandOrder order) throws IOException {
-        var cluster = clusters.of(call);
-        var agents = agentsFor(cluster, order.call());
-        var started = send(agents, RUN, order, Task.class);
-        var task = started.isPresent() ? started.get() : agents.getFirst()
-                .start(new ClassicAction(order.call(), cluster.state().status()).forced(), order.by());
+        var task = agentFor(clusters.of(call), order.call()).send("POST", RUN, order, Task.class);
         call.describe(order.call().line() + ", task " + task.id());
         return task;
     }
@@ -102,33 +97,16 @@ final class CommandApi {
     private CommandReport preview(Exchange call, CommandOrder order) throws IOException {
         var cluster = clusters.of(call);
         // Only a member knows what the start of a node does to the running services.
-        var agents = order.call().verb() == Verb.START && cluster.state().status().servicesKnown()
-                ? cluster.peersOtherThan(order.call().nodes().size() == 1 ? order.call().node() : "")
-                : agentsFor(cluster, order.call());
-        return send(agents, PREVIEW, order, CommandReport.class)
-                .orElseGet(() -> new ClassicAction(order.call(), cluster.state().status()).preview());
+        var agent = order.call().verb() == Verb.START && cluster.state().status().servicesKnown()
+                ? cluster.otherThan(order.call().nodes().size() == 1 ? order.call().node() : "")
+                : agentFor(cluster, order.call());
+        return agent.send("POST", PREVIEW, order, CommandReport.class);
     }
 
     /** A node starts and stops itself, which needs no ssh. */
-    private static List<RicciClient> agentsFor(Cluster cluster, QuorateCall wanted) {
+    private static RicciClient agentFor(Cluster cluster, QuorateCall wanted) {
         return List.of(Verb.START, Verb.STOP).contains(wanted.verb()) && !wanted.node().isEmpty()
-                ? List.of(cluster.on(wanted.node()))
-                : cluster.peersOtherThan(wanted.verb() == Verb.NODE_FENCE ? wanted.node() : "");
-    }
-
-    /** Asks the first agent that has the route. After any other failure the command may run, so no other is asked. */
-    private static <T> Optional<T> send(List<RicciClient> agents, String path, CommandOrder order, Class<T> type)
-            throws IOException {
-        for (var agent : agents) {
-            try {
-                return Optional.of(agent.send("POST", path, order, type));
-            } catch (ApiException refused) {
-                // A ricci of release 0.5.0 has the route, but takes only one node in a start.
-                if (refused.status() != 404 && !(refused.status() == 400 && order.call().nodes().size() > 1)) {
-                    throw refused;
-                }
-            }
-        }
-        return Optional.empty();
+                ? cluster.on(wanted.node())
+                : cluster.otherThan(wanted.verb() == Verb.NODE_FENCE ? wanted.node() : "");
     }
 }

@@ -30,7 +30,6 @@ import org.quorate.conga.http.WebServer;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
-import org.quorate.health.ClusterStatus;
 import org.quorate.system.HeapSizing;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;
@@ -43,9 +42,6 @@ public final class Luci implements Closeable {
             "token", Map.of("type", "http", "scheme", "bearer"),
             "session", Map.of("type", "apiKey", "in", "cookie", "name", Guard.COOKIE,
                     "description", "Writes also need the header X-CSRF-Token, from GET /api/v1/session."));
-    /** The names that schemas had in 0.2.0. Generated clients have types of these names. */
-    private static final Map<String, Class<?>> FORMER_SCHEMAS = Map.of("NodeStatusNode", ClusterStatus.Node.class,
-            "NodeStatusQuorum", ClusterStatus.Quorum.class, "NodeStatusService", ClusterStatus.Service.class);
 
     private final Router<Permission> router = new Router<>();
     private final Pages pages = new Pages();
@@ -88,7 +84,7 @@ public final class Luci implements Closeable {
                 certificate.fingerprint(), byCertificate && call.certificate().isPresent(), policy.methods()))
                 .summary("The ways to log in").returns(About.class);
         router.add("GET", "/api/v1/openapi.json", Permission.SELF, _ -> OpenApi.of("luci", router, Permission.PUBLIC,
-                SECURITY_SCHEMES, new FieldTexts(Luci.class, "api-fields.txt"), FORMER_SCHEMAS))
+                SECURITY_SCHEMES, new FieldTexts(Luci.class, "api-fields.txt")))
                 .summary("This document");
         router.add("GET", "/api/v1/audit", Permission.AUDIT, _ -> audit.recent())
                 .summary("The latest audit entries").returns(AuditLog.Recent.class);

@@ -76,12 +76,7 @@ final class QuorumApi {
     }
 
     private static QuorumOverride effectOn(Cluster cluster, String node) throws IOException {
-        try {
-            return cluster.on(node).get(OVERRIDE, QuorumOverride.class);
-        } catch (ApiException refused) {
-            throw refused.status() != 404 ? refused
-                    : ApiException.conflict("ricci on " + node + " is too old for this; run cman_tool expected there");
-        }
+        return cluster.on(node).get(OVERRIDE, QuorumOverride.class);
     }
 
     /** Asks the devices of these nodes all at once, because each that is dead takes until its timeout. */

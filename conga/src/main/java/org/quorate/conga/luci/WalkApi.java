@@ -59,19 +59,8 @@ record WalkApi(Clusters clusters, Guard guard) {
         return order(call, "walks/" + walk.id() + "/abort", Map.of("by", call.user())).orRefuse();
     }
 
-    /** Asks the first agent that has the route. After any other failure the order may stand, so no other is asked. */
     private DrillReport order(Exchange call, String path, Object body) throws IOException {
-        for (var agent : clusters.of(call).peersOtherThan("")) {
-            try {
-                return agent.send("POST", path, body, DrillReport.class);
-            } catch (ApiException refused) {
-                if (refused.status() != 404) {
-                    throw refused;
-                }
-            }
-        }
-        throw new ApiException(409, ClassicAction.NO_COMMAND,
-                "ricci is too old for drills. Upgrade the nodes, or use quorate drill in a shell.");
+        return clusters.of(call).any().send("POST", path, body, DrillReport.class);
     }
 
     private Walks list(Exchange call) throws IOException, InterruptedException {
@@ -111,13 +100,13 @@ record WalkApi(Clusters clusters, Guard guard) {
                     .<Callable<T>>map(node -> () -> cluster.on(node).getQuickly(path, type)).toList())) {
                 if (asked.state() == Future.State.SUCCESS) {
                     answers.add(asked.resultNow());
-                } else if (!(asked.exceptionNow() instanceof ApiException refused && refused.status() == 404)) {
+                } else {
                     troubles.add(asked.exceptionNow().getMessage());
                 }
             }
         }
         if (answers.isEmpty()) {
-            throw Cluster.unanswered(nodes, troubles);
+            throw Cluster.unanswered(troubles);
         }
         return answers;
     }

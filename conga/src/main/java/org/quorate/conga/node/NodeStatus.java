@@ -15,11 +15,6 @@ import org.quorate.health.Evidence;
 public record NodeStatus(String cluster, String node, int configVersion, Quorum quorum, List<Node> nodes,
         boolean servicesKnown, boolean locked, List<Service> services, List<Task> tasks, List<Instance> instances,
         Evidence evidence) {
-    /** A ricci of release 0.2.0 sends no evidence. */
-    public NodeStatus {
-        evidence = evidence == null ? Evidence.NONE : evidence;
-    }
-
     static NodeStatus of(ClusterStatus view, List<Task> tasks) {
         return new NodeStatus(view.cluster(), view.node(), view.configVersion(), view.quorum(), view.nodes(),
                 view.servicesKnown(), view.locked(), view.services(), tasks, view.instances(), view.evidence());

@@ -28,7 +28,7 @@ public final class Predictions {
 
     /** The nodes that can take a service now, and rgmanager's reason for each other node that is online. */
     public record Places(String service, List<String> nodes, Map<String, String> barred) {
-        public static Places of(String service, List<Explanation.Node> nodes, UnaryOperator<String> scrub) {
+        static Places of(String service, List<Explanation.Node> nodes, UnaryOperator<String> scrub) {
             return new Places(service,
                     nodes.stream().filter(Explanation.Node::canTake).map(Explanation.Node::name).toList(),
                     nodes.stream().filter(node -> node.online() && !node.canTake())

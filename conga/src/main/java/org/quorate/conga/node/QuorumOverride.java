@@ -23,10 +23,6 @@ import org.quorate.wire.internal.InternalClient;
 public record QuorumOverride(long epoch, int votes, List<String> switchedOff, boolean stayOff, String risk) {
     private static final String NO_RISK = "none";
 
-    public QuorumOverride {
-        // A ricci of release 0.3.0 does not tell.
-        risk = risk == null ? NO_RISK : risk;
-    }
     /** An order to override the lack of quorum in one epoch. */
     public record Order(long epoch, String by) {}
 

@@ -2,7 +2,6 @@ package org.quorate.conga.luci;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,12 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.command.QuorateCall;
-import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.http.TrustedProxies;
-import org.quorate.conga.node.NodeStatus;
-import org.quorate.health.ClusterStatus;
-import org.quorate.health.Evidence;
 import tools.jackson.databind.JsonNode;
 
 /** luci and ricci, with a script in the place of quorate that reports how it was called. */
@@ -128,28 +123,5 @@ class CommandApiTest {
 
         assertThat(console.admin.call("POST", CLUSTER + "config-commands", Map.of("revision", revision)).code())
                 .isEqualTo("no-command");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        service,stop,web     | disable service:web
-        service,move,vm:a,n1 | migrate vm:a n1
-        node,drain,n1        | maintenance-on n1
-        service,restart,web  | restart service:web
-        service,restart,db   |
-        service,pause,web,ip |
-        service,ban,web,n1   |
-        node,fence,n1        |
-        """)
-    void anOlderRicciGetsOnlyActionsOfTheSameMeaningAndOnlyByForce(String words, String action) {
-        var status = new NodeStatus("alpha", "n2", 1, new ClusterStatus.Quorum(1, false, 1, 2, 3, 0), List.of(), true,
-                false, List.of(), List.of(), List.of(new ClusterStatus.Instance("service:db", "n1", "primary", "", "")),
-                Evidence.NONE);
-
-        assertThatThrownBy(new ClassicAction(call(words, action == null), status)::forced)
-                .isInstanceOf(ApiException.class);
-        if (action != null) {
-            assertThat(new ClassicAction(call(words, true), status).forced().line()).isEqualTo(action);
-        }
     }
 }

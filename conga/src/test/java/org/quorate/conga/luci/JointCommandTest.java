@@ -13,7 +13,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.conga.client.JointPhases;
 import org.quorate.conga.command.CommandOrder;
 import org.quorate.conga.command.OwnPart;
 import org.quorate.conga.command.QuorateCall;
@@ -81,12 +80,10 @@ class JointCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"start, 1, join n2", "start, 2, join n2", "stop, 1, daemon-stop rgmanager", "stop, 2, leave n2"})
-    void aNodeNamesItselfFirstAndAnOlderRicciGetsAnAction(String word, int phase, String action) {
-        var part = part(word + " n2", phase, "n1 n2 n3");
-
-        assertThat(part.arguments()).startsWith("quorate", word, "n2", "n1", "n3", "--own-part=" + phase);
-        assertThat(JointPhases.inPlaceOf(part).line()).isEqualTo(action);
+    @CsvSource({"start, 1", "stop, 2"})
+    void aNodeNamesItselfFirst(String word, int phase) {
+        assertThat(part(word + " n2", phase, "n1 n2 n3").arguments())
+                .startsWith("quorate", word, "n2", "n1", "n3", "--own-part=" + phase);
     }
 
     @ParameterizedTest

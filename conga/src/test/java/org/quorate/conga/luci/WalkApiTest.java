@@ -1,17 +1,14 @@
 package org.quorate.conga.luci;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,15 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.conga.access.Role;
-import org.quorate.conga.client.RicciClient;
-import org.quorate.conga.config.ConfigText;
-import org.quorate.conga.http.ApiException;
-import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.TrustedProxies;
-import org.quorate.conga.http.WebServer;
-import org.quorate.conga.node.ManagedNode;
-import org.quorate.conga.node.NodeStatus;
-import org.quorate.conga.ricci.Ricci;
 import org.quorate.walk.Journal;
 import org.quorate.walk.PastWalks;
 import org.quorate.walk.WalkStep;
@@ -164,34 +153,5 @@ class WalkApiTest {
     void abortingAWalkThatVisitsNodesNeedsThePermissionForNodes(Role role, String id, int status) throws Exception {
         assertThat(USERS.get(role).call("POST", CLUSTER + "walks/" + id + "/abort", "{}").status()).isEqualTo(status);
         assertThat(calls).isEmptyFile();
-    }
-
-    @Test
-    void aRicciWithoutTheRoutesAsksForAnUpgrade() throws Exception {
-        var identity = Ricci.identity(console.node);
-        try (var old = new WebServer(new InetSocketAddress("127.0.0.1", 0), WalkApiTest::answerAsAnOldRicci)
-                .secure(identity.context(_ -> true), WebServer.ClientCertificates.REQUIRED, Optional.empty()).start()) {
-            var agent = new RicciClient.Address("127.0.0.1", old.port(), identity.fingerprint());
-            console.admin.call("POST", "/agents/enrol", Map.of("host", agent.host(), "port", agent.port(),
-                    "fingerprint", agent.fingerprint(), "secret", "any")).ok();
-            console.admin.call("POST", "/import", Map.of("agents", Map.of("n1", agent))).ok();
-            await().until(() -> console.admin.get("/clusters/old/state").ok().at("/agents/n1").asString().isEmpty());
-
-            assertThat(List.of(console.admin.get("/clusters/old/walks"), console.admin.get("/clusters/old/walks/1"),
-                    post("/clusters/old/walks/1/abort", "{}"),
-                    post("/clusters/old/service-drills", "{'mode':'services'}")))
-                    .allMatch(reply -> reply.json().get("title").asString().contains("Upgrade"))
-                    .map(ApiUser.Reply::code).containsExactly("no-record", "no-record", "no-record", "no-command");
-        }
-    }
-
-    private static Object answerAsAnOldRicci(Exchange call) {
-        return switch (call.path().replace("/agent/v1/", "")) {
-            case "enrolment" -> Map.of();
-            case "hello" -> new ManagedNode.Greeting("n1", "old", "0.5.0");
-            case "config/active" -> new ConfigText(CONF.replace("alpha", "old"));
-            case "status" -> new NodeStatus.Poll("1", List.of(NodeStatus.stopped(List.of())), false);
-            default -> throw ApiException.notFound("route");
-        };
     }
 }
