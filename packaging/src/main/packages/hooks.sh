@@ -27,22 +27,17 @@ running() {
     return 1
 }
 
-# A daemon that crashed would come back as this release, among others that it cannot work with. The running daemons
-# count, not the installed version: an earlier upgrade may have restarted nothing. 0.2.0 has no quorate-client.jar,
-# 0.3.0 has no quorate-postgres.jar, and no release before 0.5.0 has cmand's package "silence".
+# A daemon that crashed would come back as this release, among others that it cannot work with.
 refuse_beside_old_daemons() {
-    for name in rgmanager fenced dlmd qdiskd cmand ccsd; do
-        running $name || continue
-        jar=$(tr '\0' '\n' < "/proc/$pid/cmdline" | grep -m 1 '/quorate-dist\.jar$') || continue
-        if [ -e "$jar" ] && ! grep -qsF org/quorate/cman/core/silence/ "${jar%/*}/quorate-cman.jar"; then
-            old_release=0.2.0
-            [ ! -e "${jar%/*}/quorate-client.jar" ] || old_release=0.3.0
-            [ ! -e "${jar%/*}/quorate-postgres.jar" ] || old_release=0.4.0
-            echo "quorate: daemons of $old_release are running; upgrade and restart all nodes one release at a time," \
-                "or stop the cluster on all nodes, then install again" >&2
+    running rgmanager fenced dlmd qdiskd cmand ccsd || return 0
+    installed=$(/usr/sbin/cmand -V 2>/dev/null) || return 0
+    case $installed in
+        'cmand 0.'[1-5].*)
+            echo "quorate: daemons of ${installed#* } are running; upgrade and restart all nodes one release at a" \
+                "time, or stop the cluster on all nodes, then install again" >&2
             exit 1
-        fi
-    done
+            ;;
+    esac
 }
 
 disable_scripts() {

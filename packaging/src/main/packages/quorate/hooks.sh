@@ -5,11 +5,6 @@ saved=/var/backups/quorate-tree
 diverted='/usr/sbin/fence_ack_manual /usr/share/man/man8/fence_ack_manual.8.gz'
 
 before_install() {
-    # 0.1.0 runs from the files that are about to be replaced.
-    if [ ! -e $lib/contents ] && running $daemons; then
-        echo "quorate: daemons of 0.1.0 are running; stop the cluster on this node, then install again" >&2
-        exit 1
-    fi
     refuse_beside_old_daemons
     [ ! -e $lib/launch ] || set_tree_aside
     [ $format != deb ] || divert --add

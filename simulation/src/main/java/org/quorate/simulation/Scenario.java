@@ -159,7 +159,7 @@ public final class Scenario {
     }
 
     /**
-     * The cluster starts from the files of release 0.2.0, and its nodes change between the rules of 0.5.0 and today's
+     * The cluster starts from the files of release 0.2.0, and its nodes change between the rules of 0.6.0 and today's
      * whenever they restart.
      */
     public static Simulation upgrading(long seed) {

@@ -11,7 +11,7 @@ import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.simulation.daemon.Cmand;
 import org.quorate.simulation.daemon.SimulatedNode;
 
-/** Nodes change between the rules of release 0.5.0 and these with the services running, or start after 0.2.0. */
+/** Nodes change between the rules of release 0.6.0 and these with the services running, or start after 0.2.0. */
 class RollingUpgradeTest {
 
     @ParameterizedTest(name = "{0}, quorum disk: {1}")

@@ -12,7 +12,7 @@ import org.quorate.cman.core.state.MembershipEffect.Multicast;
 import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEvent;
 
-/** A refused node of 0.3.0 or 0.4.0 counts itself as a member, and stores another record than the members do. */
+/** A refused node of 0.3.0 or later counts itself as a member, and stores another record than the members do. */
 class RefusedNodeTest {
     private static final List<Integer> ALL = List.of(1, 2, 3);
 

@@ -76,27 +76,6 @@ cache_is_intact() {
     [ "$verify_caches" = no ] || (cd "$lib" && sum=$(cksum "${1#"$lib"/}") && grep -qsxF "$sum" contents)
 }
 
-# Whether a daemon still runs from a copy of 0.2.0 to 0.4.0, whose cmand has no package "silence"; sets old_release.
-# Packages refuse to be installed then, but an archive cannot. With only this version's copy, this starts no process.
-old_daemon_runs() {
-    read -r installed < "$lib/contents" || installed=
-    for copy in "$copies"/*; do
-        if [ "$copy" != "$copies/$installed" ] && [ -e "$copy/quorate-dist.jar" ] &&
-            ! grep -qF org/quorate/cman/core/silence/ "$copy/quorate-cman.jar"; then
-            old_release=0.2.0
-            [ ! -e "$copy/quorate-client.jar" ] || old_release=0.3.0
-            [ ! -e "$copy/quorate-postgres.jar" ] || old_release=0.4.0
-            for daemon in rgmanager fenced dlmd qdiskd cmand ccsd; do
-                read -r pid < "$tree/run/cluster/$daemon.pid" || continue
-                # Another user may have got the pid of a dead daemon.
-                owner=$(stat -c %u "$tree/run/cluster/$daemon.pid")
-                grep -q "^Uid:.${owner}[^0-9]" "/proc/$pid/status" && grep -qF "$copy/" "/proc/$pid/cmdline" && return
-            done
-        fi
-    done
-    return 1
-} 2>/dev/null
-
 # choose_files make|find: sets files to the directory with the jars and caches.
 choose_files() {
     files=$lib verify_caches=no

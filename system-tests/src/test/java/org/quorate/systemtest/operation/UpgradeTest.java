@@ -59,6 +59,12 @@ class UpgradeTest {
 
     @Tag("part-upgrades")
     @Test
+    void upgradesTheFifthReleaseWithAStop() throws Exception {
+        upgradeWithAStop(Releases.FIFTH, "0.5.0");
+    }
+
+    @Tag("part-upgrades")
+    @Test
     void upgradesTheFourthReleaseWithAStop() throws Exception {
         upgradeWithAStop(Releases.FOURTH, "0.4.0");
     }

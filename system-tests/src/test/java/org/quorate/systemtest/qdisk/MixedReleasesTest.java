@@ -108,18 +108,18 @@ class MixedReleasesTest {
 
     @Tag("part-upgrades")
     @Test
-    void staysOutOfAClusterWithTheFourthReleaseAndSaysWhy() throws Exception {
+    void staysOutOfAClusterWithTheFifthReleaseAndSaysWhy() throws Exception {
         cluster.install("");
         var old = List.of(network.a(), network.b());
-        DiskCluster.use(network.a(), Releases.tree(Releases.FOURTH));
-        DiskCluster.use(network.b(), Releases.tree(Releases.FIFTH));
+        DiskCluster.use(network.a(), Releases.tree(Releases.FIFTH));
+        DiskCluster.use(network.b(), Releases.tree(Releases.LAST));
         cluster.boot(old);
         var lostQuorum = inquorateEpochs(old);
         var upgraded = network.c();
 
         var start = DiskCluster.service(upgraded, "cman", "start");
 
-        String why = "10.77.0.1 runs release 0.4.0, which is too old";
+        String why = "10.77.0.1 runs release 0.5.0, which is too old";
         assertThat(start.status()).as("%s", start).isNotZero();
         assertThat(List.of(start.out() + start.err(), upgraded.logs(), upgraded.run("cman_tool", "status").err(),
                 upgraded.run("clustat").err(), upgraded.run("quorate", "check").out()))
@@ -134,7 +134,7 @@ class MixedReleasesTest {
 
         // As the message says: one release at a time.
         DiskCluster.shutDown(network.a());
-        DiskCluster.use(network.a(), Releases.tree(Releases.FIFTH));
+        DiskCluster.use(network.a(), Releases.tree(Releases.LAST));
         cluster.boot(List.of(network.a()));
         cluster.boot(List.of(upgraded));
         assertThat(upgraded.inRun("cmand.refused")).doesNotExist();
@@ -157,6 +157,12 @@ class MixedReleasesTest {
     @Test
     void startsFromTheFilesOfTheFourthReleaseAndTurnsAwayAForgottenNode() throws Exception {
         startFromFilesAndTurnAway(Releases.FOURTH, "0.4.0");
+    }
+
+    @Tag("part-upgrades")
+    @Test
+    void startsFromTheFilesOfTheFifthReleaseAndTurnsAwayAForgottenNode() throws Exception {
+        startFromFilesAndTurnAway(Releases.FIFTH, "0.5.0");
     }
 
     private void startFromFilesAndTurnAway(String commit, String release) throws Exception {

@@ -33,8 +33,8 @@ import org.quorate.cman.core.voting.VotingRecord;
  * @param addresses      as numbers
  * @param joinedAtMillis wall-clock time of its start, for display only
  * @param standings      what it knows of failures
- * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, 3 in 0.3.0, 4 in 0.4.0,
- *                       5 in 0.5.0, or {@link #RULES}
+ * @param rules          the rules of agreeing that it knows: 0 in release 0.1.0, 1 in 0.2.0, and from then on the
+ *                       release's second number
  * @param waitForAll     whether it started to be quorate only once all have been together
  * @param voting         its voting records, and what else the rules about them need
  */
@@ -64,11 +64,11 @@ public record NodeReport(
         VotingReport voting) {
 
     /** The rules of this release. */
-    public static final int RULES = 6;
-    /** The rules of release 0.5.0. They differ from these only in admitting nodes of 0.4.0. */
-    public static final int LAST_RELEASE = 5;
-    /** The rules of release 0.4.0. */
-    public static final int BEFORE_LAST_RELEASE = 4;
+    public static final int RULES = 7;
+    /** The rules of the last release, whose nodes can be members beside these. */
+    public static final int LAST_RELEASE = RULES - 1;
+    /** The rules of the release before it, which the last one admits and this one does not. */
+    public static final int BEFORE_LAST_RELEASE = RULES - 2;
     /** The rules of release 0.3.0, the first with voting records. */
     public static final int FIRST_WITH_RECORDS = 3;
 

@@ -6,12 +6,12 @@ import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.VotingRecord;
 
 /**
- * The rule that a cluster spans only this release and the one before it. A node of 0.5.0 admits one of 0.4.0, and
- * this release does not. So it must never install an epoch from an exchange with both: each side would come to another
- * record.
+ * The rule that a cluster spans only this release and the one before it. The last release admits its own
+ * predecessor, and this one does not. So it must never install an epoch from an exchange with both: each side would
+ * come to another record.
  *
  * <p>The older nodes admit a node of this release whatever it says. Its report gives it no votes by the rules of 0.2.0,
- * and it never tells a node of 0.3.0 or 0.4.0 that it has stored a record.
+ * and it never tells any of them that it has stored a record.
  *
  * @param nodes all peers of one cluster in an exchange
  */
@@ -66,11 +66,6 @@ record ReleaseRule(List<NodeReport> nodes) {
     }
 
     private static String releaseOf(NodeReport old) {
-        return switch (old.rules()) {
-            case 0 -> "0.1.0";
-            case NodeReport.FIRST_WITH_RECORDS -> "0.3.0";
-            case NodeReport.BEFORE_LAST_RELEASE -> "0.4.0";
-            default -> "0.2.0";
-        };
+        return "0." + (old.rules() < NodeReport.FIRST_WITH_RECORDS ? old.rules() + 1 : old.rules()) + ".0";
     }
 }

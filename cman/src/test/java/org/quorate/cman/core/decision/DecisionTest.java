@@ -122,15 +122,15 @@ class DecisionTest {
           a! c<    | 1:1110:ab | -    | c runs release 0.2.0      | nor does one without quorum
           a b c<   | -         | -    | c runs release 0.2.0      | no record shows that an upgrade is over
           a b c<<  | -         | -    | c runs release 0.1.0      | the same beside the first release
-          a b? c*< | 1:1110:ab | ab   | 0.2.0 is too old for this | 0.5.0 refuses that release too
+          a b? c*< | 1:1110:ab | ab   | 0.2.0 is too old for this | 0.6.0 refuses that release too
           a b c+~  | 1:1110:ab | ab   | 0.3.0 is too old for this | members under a record outrank 0.3.0
           a* c+~   | 1:1110:ac | -    | c runs release 0.3.0      | a node that has skipped a release stays out
           a* c*~   | 1:1110:ac | -    | c runs release 0.3.0      | also at a cold start
           a* c*~   | 2:1110:ab; 1:1110:abc | a | 0.3.0 is too old | unless it has a later record
-          a b? c*~ | 1:1110:ab | ab   | 0.3.0 is too old for this | 0.5.0 refuses 0.3.0 as this release does
-          a b c+&  | 1:1110:ab | ab   | 0.4.0 is too old for this | members under a record outrank 0.4.0
-          a* c+&   | 1:1110:ac | -    | c runs release 0.4.0      | a node that has skipped 0.5.0 stays out
-          a b? c*& | 1:1110:ab | -    | c runs release 0.4.0      | 0.5.0 admits 0.4.0
+          a b? c*~ | 1:1110:ab | ab   | 0.3.0 is too old for this | 0.6.0 refuses 0.3.0 as this release does
+          a b c+&  | 1:1110:ab | ab   | 0.5.0 is too old for this | members under a record outrank 0.5.0
+          a* c+&   | 1:1110:ac | -    | c runs release 0.5.0      | a node that has skipped 0.6.0 stays out
+          a b? c*& | 1:1110:ab | -    | c runs release 0.5.0      | 0.6.0 admits 0.5.0
           a c?     | 1:1110:ac | ac   |                           | the last release is a neighbour
         """)
     void clusterSpansOneRelease(String members, String records, String stay, String refusal, String because) {

@@ -39,7 +39,7 @@ final class Exchange {
      * @param file    the votes of cluster.conf as in {@link Notation}, then attributes of {@code <cman>}
      * @param members each a name and marks: * has restarted, + holds state, $ runs a service, ! has no quorum and
      *                orders to expect one vote, ^ took over alone, &lt;&lt; runs release 0.1.0, &lt; 0.2.0, ~ 0.3.0,
-     *                &amp; 0.4.0, ? 0.5.0, % has met a node that had been quorate, # has begun to fence its
+     *                &amp; 0.5.0, ? 0.6.0, % has met a node that had been quorate, # has begun to fence its
      *                rival, and ## earlier, = does not heed that
      * @param records in {@link Notation}: those of all, or of each with semicolons between them
      */
