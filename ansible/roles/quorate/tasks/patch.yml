@@ -6,15 +6,6 @@
     _quorate_node: "{{ inventory_hostname }}"
     _quorate_must_be_well: true
 
-# An installation restarts nothing.
-- name: Install the packages on this node, whose release cannot start the patch
-  ansible.builtin.include_tasks: install.yml
-  vars:
-    _quorate_node: "{{ inventory_hostname }}"
-  when:
-    - _quorate_state.versions.quorate | default('0') is version(_quorate_patching, '<')
-    - _quorate_plan.packages | length > 0
-
 - name: Prepare the command of each node
   ansible.builtin.include_tasks: install.yml
   vars:

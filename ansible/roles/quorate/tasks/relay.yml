@@ -1,6 +1,5 @@
 ---
 # Runs quorate with _quorate_arguments. Ansible carries its steps to the machines, so they need no ssh between them.
-# Release 0.4.0 knows no relay, and uses ssh.
 - name: Make a folder for the relay
   ansible.builtin.tempfile:
     state: directory

@@ -16,9 +16,6 @@
       otherwise: quorate_repository_key must be the text of the repository's armored public key.
     - holds: "{{ not _quorate_generated or _quorate_devices | length > 0 or '--watchdog' in _quorate_setup }}"
       otherwise: Set quorate_fence_device, quorate_fence_devices or quorate_watchdog; check their spelling.
-    - holds: "{{ quorate_version is version(_quorate_generating, '>=')
-        or not (quorate_fence_devices or quorate_open_firewall | bool or _quorate_link_options) }}"
-      otherwise: quorate_fence_devices, quorate_altname and quorate_open_firewall need {{ _quorate_generating }}.
   loop_control:
     label: variables
 
@@ -81,8 +78,7 @@
       restart: "{{ _quorate_state.member and ('quorate' in _quorate_missing or _quorate_state.stale) }}"
       # Check mode installs nothing, so it has only the commands of the installed release.
       has_commands: >-
-        {{ not _quorate_checking or _quorate_state.versions.quorate | default('0')
-           is version(_quorate_generating if _quorate_generated else _quorate_oldest, '>=') }}
+        {{ not _quorate_checking or _quorate_state.versions.quorate | default('0') is version(_quorate_oldest, '>=') }}
 
 - name: Check that the package files exist
   ansible.builtin.assert:

@@ -9,11 +9,9 @@ _quorate_stopped: >-
      | list }}
 _quorate_new: "{{ _quorate_idle | reject('in', _quorate_stopped) | list }}"
 _quorate_outdated: "{{ _quorate_plans | selectattr('in_turn') | map(attribute='name') | list }}"
-# The first release whose patch goes on by itself, and the nodes that such a patch upgrades.
-_quorate_patching: 0.6.0
+# The nodes that a patch upgrades.
 _quorate_patched: >-
-  {{ _quorate_plans | selectattr('restart') | map(attribute='name') | list
-     if not _quorate_checking and quorate_version is version(_quorate_patching, '>=') else [] }}
+  {{ _quorate_plans | selectattr('restart') | map(attribute='name') | list if not _quorate_checking else [] }}
 
 # This node runs all tasks that concern the whole cluster, so a failure of one ends the rest.
 _quorate_coordinator: "{{ (_quorate_running + _quorate_hosts) | first }}"
@@ -52,15 +50,12 @@ _quorate_devices: >-
      | combine({'password': quorate_fence_password} if quorate_fence_password else {})}) }}
 _quorate_relay_command: [sh, "{{ _quorate_relay.path }}/relay.sh", "{{ _quorate_relay.path }}"]
 
-# The first release that has "quorate setup --print", "quorate open-firewall" and the relay.
-_quorate_generating: 0.5.0
-_quorate_generated: >-
-  {{ quorate_config_template == 'default.conf.j2' and quorate_version is version(_quorate_generating, '>=') }}
+_quorate_generated: "{{ quorate_config_template == 'default.conf.j2' }}"
 _quorate_template: "{{ 'generated.conf.j2' if _quorate_generated else quorate_config_template }}"
 _quorate_config: "{{ lookup('ansible.builtin.template', _quorate_template) }}"
 
-# The first release that has "quorate config", "quorate node", "quorate start" and "quorate stop".
-_quorate_oldest: 0.4.0
+# The last release, from which a cluster can be upgraded node by node.
+_quorate_oldest: 0.6.0
 _quorate_download_dir: /var/cache/quorate-ansible
 
 _quorate_formats:
