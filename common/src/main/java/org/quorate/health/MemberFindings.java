@@ -73,7 +73,7 @@ record MemberFindings(List<NodeReadiness> reports, List<MemberProbes> probes, Li
         return problems;
     }
 
-    /** A member of release 0.5.0 does not tell a missing unfencing from a wrong plug, so any member's word counts. */
+    /** Any member's word counts that the node is not unfenced. */
     private ProblemKind kindOf(FenceReply.FailedCheck check) {
         if (!check.calledOff()) {
             return ProblemKind.FENCE_DEVICE_FAILS;

@@ -7,7 +7,7 @@ import org.quorate.wire.Messages;
 
 /**
  * The form in which a record with marks travels between nodes. Its fields have RHCS's words, and a further field has
- * the record with its marks. Release 0.5.0 sends and expects this form.
+ * the record with its marks. Release 0.6.0 sends and expects this form.
  *
  * @param <T> the record
  */

@@ -119,20 +119,18 @@ class DaemonTest {
         }
     }
 
-    /** Releases up to 0.5.0 take a write lock on the pid file. Any other user can take a read lock. */
-    @ParameterizedTest(name = "{2}")
-    @CsvSource({"true, ready, a reader stops nobody",
-        "false, error 3 idled is already running as process 4711, an older daemon still runs"})
-    void onlyAWriteLockOnThePidFileKeepsItOut(boolean shared, String answer, String because) throws Exception {
+    /** Any user can take a read lock. */
+    @Test
+    void aLockOnThePidFileStopsNobody() throws Exception {
         var file = Files.writeString(Files.createDirectories(root.resolve("run/cluster")).resolve("idled.pid"), "4711");
         var ready = Files.createFile(root.resolve("ready"));
         try (var other = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                var _ = other.lock(0, Long.MAX_VALUE, shared)) {
+                var _ = other.lock(0, Long.MAX_VALUE, true)) {
             var daemon = launch(ready, "-f");
             try {
                 awaitLine(ready, daemon);
-                assertThat(ready).as(because).content().startsWith(answer);
-                assertThat(file).content().isEqualTo(shared ? daemon.pid() + "\n" : "4711");
+                assertThat(ready).content().startsWith("ready");
+                assertThat(file).content().isEqualTo(daemon.pid() + "\n");
             } finally {
                 daemon.destroyForcibly().waitFor();
             }
@@ -140,15 +138,12 @@ class DaemonTest {
     }
 
     @Test
-    void keepsAnOlderDaemonOutAndANewOneEvenWithoutItsPidFile() throws Exception {
+    void keepsASecondDaemonOutEvenWithoutItsPidFile() throws Exception {
         var ready = Files.createFile(root.resolve("ready"));
         var daemon = launch(ready, "-f");
         try {
             awaitLine(ready, daemon);
             var file = root.resolve("run/cluster/idled.pid");
-            try (var older = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                assertThat(older.tryLock()).isNull();
-            }
             assertThat(Files.getPosixFilePermissions(file)).contains(PosixFilePermission.OTHERS_READ);
             assertThat(Files.getPosixFilePermissions(root.resolve("run/quorate-locks")))
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));

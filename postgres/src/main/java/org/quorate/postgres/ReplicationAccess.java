@@ -57,15 +57,14 @@ final class ReplicationAccess {
     void apply(ClusterView view) throws IOException {
         var logins = new Logins(view);
         var now = Clock.MONOTONIC.now();
-        var published = logins.addresses();
-        Stream.concat(published.orElse(List.of()).stream(), addresses.named(view.nodes()).stream())
+        Stream.concat(logins.addresses().stream(), addresses.named(view.nodes()).stream())
                 .flatMap(address -> NodeAddresses.network(address).stream()).forEach(network -> seen.put(network, now));
         seen.values().removeIf(last -> last.plus(RETENTION).isBefore(now));
-        server.apply(published.isPresent() ? List.copyOf(seen.keySet()) : List.of("all"), shared);
+        server.apply(List.copyOf(seen.keySet()), shared);
         if (passwords.isEmpty()) {
             return;
         }
-        server.wantPassword(logins.wanted(), passwords.get(logins.wanted()));
+        server.wantPassword(Password.CURRENT, passwords.get(Password.CURRENT));
         String text = view.nodes().stream().map(node -> node.replace(":", "\\:") + ":*:*:" + Resource.ROLE + ":"
                 + passwords.get(logins.acceptedBy(node)) + "\n").collect(Collectors.joining());
         if (!text.equals(TextFiles.read(resource.passwordFile()))) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * of them stopped. After a failure of cmand, the node rejoins without a reboot only if it is gone.
  *
  * <p>Its text, in format 1, tells the next manager whether the locks name all that may run: the clean-up of this boot
- * has finished, and the same dlmd has kept the locks since. Up to release 0.5.0 the file was empty.
+ * has finished, and the same dlmd has kept the locks since.
  *
  * <p>A manager that ends with services left says why in a second file, which the commands that stop a node show. A
  * third says that it has left paused services running, so that those commands do not unmount GFS2 under them.
@@ -52,18 +52,16 @@ final class ActiveMark {
      * @return whether all services need the clean-up stop, because it is not known what may run here
      */
     boolean set(RunningFile.Content left) throws IOException {
-        boolean known = left.document().length > 0 && isCleaned(left);
+        boolean known = left.document().length > 0 && isCleaned();
         Files.deleteIfExists(reasons);
         write(known ? cleaned : CLEANING);
         Files.deleteIfExists(paused);
         return !known;
     }
 
-    private boolean isCleaned(RunningFile.Content left) throws IOException {
+    private boolean isCleaned() throws IOException {
         try {
-            String text = Files.readString(file, ISO_8859_1);
-            // A manager of an older release ran services only after its clean-up.
-            return text.isEmpty() ? !left.running().isEmpty() : text.equals(cleaned);
+            return Files.readString(file, ISO_8859_1).equals(cleaned);
         } catch (NoSuchFileException allStopped) {
             return true;
         }

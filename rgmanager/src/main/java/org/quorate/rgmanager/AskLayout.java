@@ -14,7 +14,7 @@ import org.quorate.wire.Messages;
 import org.quorate.wording.MarkedLayout;
 
 /**
- * The wire form of a request between managers. Release 0.5.0 knows one flag in place of the purposes, and fewer kinds
+ * The wire form of a request between managers. Release 0.6.0 knows one flag in place of the purposes, and fewer kinds
  * of orders, so requests are translated here in both directions.
  */
 final class AskLayout implements Messages.Layout<GroupMessage.Ask> {
@@ -22,7 +22,6 @@ final class AskLayout implements Messages.Layout<GroupMessage.Ask> {
     private static final Map<OrderCall, OrderCall> SENT_AS = Map.of(
             OrderCall.APPLY_UPDATES, new OrderCall(Kind.RESTART, "", 0),
             OrderCall.FLUSH, new OrderCall(Kind.END_BANS, "", 0),
-            // Release 0.5.0 ignores the resource, so it answers without running a check.
             OrderCall.RUN_CHECKS, new OrderCall(Kind.CHECK_SETTLED, "status", 0));
 
     private final MarkedLayout<SentAsk> layout = new MarkedLayout<>(SentAsk.class);

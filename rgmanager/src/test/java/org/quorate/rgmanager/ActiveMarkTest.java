@@ -33,9 +33,7 @@ class ActiveMarkTest {
         start clean dlmd             | running    | true      | the locks are lost
         start clean dlmd start       | idle       | true      | the clean-up after that loss has not finished
         start clean                  | none       | true      | the state file is lost
-        old end                      | idle       | false     | an upgrade from 0.5.0
-        old                          | running    | false     | 0.5.0 crashed with services
-        old                          | idle       | true      | 0.5.0 may have died in its clean-up
+        empty                        | running    | true      | the mark says nothing
         """)
     void allServicesAreStoppedOnlyIfItIsUnknownWhatMayRun(String history, String state, boolean stopsAll,
             String because) throws IOException {

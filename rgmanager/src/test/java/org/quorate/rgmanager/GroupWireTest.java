@@ -74,15 +74,13 @@ class GroupWireTest {
     }
 
     @Test
-    void theSuccessorIsAFurtherFieldThatOlderManagersIgnore() throws MalformedFrameException {
+    void aWriteKeepsItsSuccessor() throws MalformedFrameException {
         var stopping = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STOPPING, 5);
         var write = new GroupMessage.Write(stopping, 2, false, false, List.of(), Intent.RUN, false, 3);
 
         byte[] sent = new WriteLayout().write(write);
 
         assertThat(new WriteLayout().read(sent)).isEqualTo(write);
-        assertThat(Cbor.read(sent, WriteLayout.PlainWrite.class))
-                .isEqualTo(new WriteLayout.PlainWrite(stopping, 2, false, false, List.of(), Intent.RUN, false));
     }
 
     @ParameterizedTest

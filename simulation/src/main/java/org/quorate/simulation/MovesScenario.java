@@ -79,7 +79,7 @@ final class MovesScenario {
         admin = new AdminSession(site, chance);
     }
 
-    /** The seed chooses the nodes, the mode of processing, and the nodes that hand over as release 0.5.0 does. */
+    /** The seed chooses the nodes and the mode of processing. */
     static Simulation of(long seed) {
         String conf = Scenario.withServices(seed, SERVICES);
         var outages = new NoNeedlessOutage();
@@ -89,10 +89,8 @@ final class MovesScenario {
     }
 
     private void begin() {
-        boolean mixed = chance.permille(200);
         site.agents().taking(chance.oneOf(List.of(Duration.ofMillis(4), Duration.ofMillis(100))));
         site.nodes().forEach(SimulatedNode::runsNoLockUser);
-        site.nodes().stream().filter(_ -> mixed && chance.permille(500)).forEach(SimulatedNode::knowsNoSuccessor);
         site.watchManagers(new LockOrder(site.servicesOf(site.config())));
         site.watchManagers((manager, event, effects) -> steps.ifPresent(one -> one.stepped(manager, event, effects)));
         whenWell(Duration.ofSeconds(15), this::move);

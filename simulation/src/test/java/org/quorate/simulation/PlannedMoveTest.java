@@ -33,12 +33,11 @@ class PlannedMoveTest {
         script.place(WEB.text(), 1);
     }
 
-    /** A central move has one more exchange, the answer to the stop. Node 0 stands for none. */
-    @ParameterizedTest(name = "central: {0}, node {1} of release 0.5.0")
-    @CsvSource({"false, 0, 3", "false, 3, 3", "false, 1, 6", "false, 2, 6", "true, 0, 4", "true, 2, 7"})
-    void theTargetHasQueuedForItsLocksWhenTheStopEnds(boolean central, int old, int expected) {
+    /** A central move has one more exchange, the answer to the stop. */
+    @ParameterizedTest(name = "central: {0}")
+    @CsvSource({"false, 3", "true, 4"})
+    void theTargetHasQueuedForItsLocksWhenTheStopEnds(boolean central, int expected) {
         Script.play(conf(central), script -> {
-            IntStream.of(old).filter(id -> id != 0).forEach(id -> script.node(id).knowsNoSuccessor());
             begin(script);
             var exchanges = new Exchanges(WEB);
             script.site().watchManagers(exchanges);

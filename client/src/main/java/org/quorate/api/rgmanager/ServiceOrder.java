@@ -45,8 +45,7 @@ public interface ServiceOrder {
 
     /**
      * Says that the present finding of a service's probes on a node is not to count. That holds until the finding ends
-     * or is about something else. If the finding is right, the service may then run twice. The order is refused while a
-     * member has release 0.5.0.
+     * or is about something else. If the finding is right, the service may then run twice.
      *
      * @param node node id
      */
@@ -136,7 +135,7 @@ public interface ServiceOrder {
     /**
      * Has the owners check all running resources that are not paused, and is answered when they have. A failed check is
      * recovered from as usual, unless its resource has passed none since its start. The answer is a warning if a check
-     * has failed or given no result, or if an owner has release 0.5.0.
+     * has failed or given no result.
      */
     record RunChecks() implements ServiceOrder {}
 

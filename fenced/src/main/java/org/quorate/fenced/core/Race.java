@@ -97,21 +97,20 @@ final class Race {
 
     /** Another node has told how long it needs to switch this one off. */
     void heardSpeed(NodeId from, Present present) {
-        var told = Duration.ofMillis(Math.max(0, present.cutsMillis()));
-        cutUsWithin.put(from, present.switching() ? told : guess(told));
+        cutUsWithin.put(from, Duration.ofMillis(Math.max(0, present.cutsMillis())));
         prompt.remove(from);
         if (!present.defersRace()) {
             prompt.add(from);
         }
     }
 
-    private static Duration guess(Duration untilOrder) {
-        return (untilOrder.isZero() ? StatusCheck.UNTIMED_ORDER : untilOrder).plus(FencingTimes.GUESS);
+    private static Duration guess() {
+        return StatusCheck.UNTIMED_ORDER.plus(FencingTimes.GUESS);
     }
 
     /** How long this node needs to switch its rival off. Among more than two members, that is a guess. */
     Duration needed(FencePolicy policy) {
-        return rivalIn(policy).map(times::untilOff).orElseGet(() -> guess(Duration.ZERO));
+        return rivalIn(policy).map(times::untilOff).orElseGet(Race::guess);
     }
 
     private Optional<FencePolicy.Node> rivalIn(FencePolicy policy) {
@@ -144,7 +143,7 @@ final class Race {
     /** When this node may fence the other, by the configuration or, without a written delay, by the devices' speed. */
     Turn against(NodeId other, FencePolicy policy) {
         // The same two numbers as the other has, so that the slots are equally long on both nodes.
-        var needed = Collections.max(List.of(needed(policy), cutUsWithin.getOrDefault(other, guess(Duration.ZERO))));
+        var needed = Collections.max(List.of(needed(policy), cutUsWithin.getOrDefault(other, guess())));
         return policy.raceDelay().map(written -> against(other, written))
                 .orElseGet(() -> byDevices(other, needed, policy)).after(lead(other, needed, policy));
     }

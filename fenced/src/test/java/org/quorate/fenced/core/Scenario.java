@@ -243,7 +243,7 @@ final class Scenario {
                     words.containsKey("fenced")
                             ? List.of(new FenceMessage.Fenced(id(words.get("fenced")), 1, "agent", id(w[0]), 500))
                             : List.of(), Long.parseLong(words.getOrDefault("cuts", "0")),
-                    !words.containsKey("old"), ids(words, "disproved").stream()
+                    true, ids(words, "disproved").stream()
                             .map(id -> new FenceMessage.Disproved(name(id.toString()), PLUG)).toList(),
                     !words.containsKey("prompt"));
             case "services" -> new FenceMessage.Services(Integer.parseInt(w[3]), Long.parseLong(w[4]));

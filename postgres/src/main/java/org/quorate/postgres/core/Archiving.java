@@ -36,8 +36,7 @@ final class Archiving {
     void tend(Round round, Upkeep upkeep, WalFiles wal) {
         var stored = round.view().archive();
         long current = wal.floor(round.server().session().orElseThrow().flushed());
-        // A primary of release 0.4.0 would archive without storing that.
-        if (upkeep.archiver().mode() != Archiver.Mode.ON || new Logins(round.view()).hasOldInstance()) {
+        if (upkeep.archiver().mode() != Archiver.Mode.ON) {
             store(round, ArchiveRecord.NONE);
         } else if (!isOfThisDatabase(stored, round, wal)) {
             long first = wal.ready().stream().filter(WalFiles::isSegment)

@@ -20,7 +20,7 @@ final class Findings {
     /** An attribute has at most 1024 characters. */
     private static final int MOST_SETTINGS = 128;
     private static final int MOST_NAMES = 8;
-    /** Marks the digest of the access rules, which release 0.4.0 does not publish. */
+    /** Marks the digest of the access rules. */
     private static final String RULES = "rules:";
     /** Settings that name something of one node, or that only make sense on one. */
     private static final Pattern LOCAL = Pattern.compile(

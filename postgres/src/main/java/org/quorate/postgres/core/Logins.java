@@ -9,28 +9,22 @@ import org.quorate.postgres.core.fact.Password;
 
 /**
  * The rules for logins between the nodes. Each instance publishes {@link Attribute#LOGIN} before its state, and
- * withdraws it afterwards. So one that has only a state is of a release before 0.5.0.
+ * withdraws it afterwards.
  */
 public record Logins(ClusterView view) {
     /** An attribute has at most 1024 characters, with its name. */
     private static final int LONGEST = 900;
 
-    /** The password that the primary gives the role. Open connections outlast a change. */
-    public Password wanted() {
-        return hasOldInstance() ? Password.FORMER : Password.CURRENT;
-    }
-
     /** The password for a connection to this node. A standby has the one that it has replayed. */
     public Password acceptedBy(String node) {
         String name = words(node).findFirst().orElse("");
         return Stream.of(Password.values()).filter(password -> password.name().equals(name)).findFirst()
-                .orElseGet(this::wanted);
+                .orElse(Password.CURRENT);
     }
 
-    /** The addresses that the instances have published; empty if one cannot, so that all must be admitted. */
-    public Optional<List<String>> addresses() {
-        return hasOldInstance() ? Optional.empty()
-                : Optional.of(view.nodes().stream().flatMap(node -> words(node).skip(1)).distinct().toList());
+    /** The addresses that the instances have published. */
+    public List<String> addresses() {
+        return view.nodes().stream().flatMap(node -> words(node).skip(1)).distinct().toList();
     }
 
     /** This node's attribute, with as many of its first addresses as fit. */
@@ -38,11 +32,6 @@ public record Logins(ClusterView view) {
         var text = new StringBuilder(accepted.orElseGet(() -> acceptedBy(view.self())).name());
         addresses.forEach(address -> text.append(text.length() + address.length() < LONGEST ? " " + address : ""));
         return new ClusterView.Value(view.self(), Attribute.LOGIN, text.toString());
-    }
-
-    boolean hasOldInstance() {
-        return view.online().stream().anyMatch(node -> !view.value(node, Attribute.STATE).isEmpty()
-                && view.value(node, Attribute.LOGIN).isEmpty());
     }
 
     private Stream<String> words(String node) {

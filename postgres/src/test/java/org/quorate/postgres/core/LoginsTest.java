@@ -22,18 +22,16 @@ class LoginsTest {
                 new Value("b", Attribute.LOGIN, login))));
     }
 
-    @ParameterizedTest(name = "{5}")
+    @ParameterizedTest(name = "{4}")
     @CsvSource(delimiter = '|', textBlock = """
-        replica | CURRENT ::b ::c | CURRENT | CURRENT | ::a ::b ::c | all are upgraded
-        replica | ''              | FORMER  | FORMER  | all         | an old instance runs
-        ''      | ''              | CURRENT | CURRENT | ::a         | a stopped instance holds nothing up
-        2 500   | FORMER ::b      | CURRENT | FORMER  | ::a ::b     | a standby has not replayed the change
+        replica | CURRENT ::b ::c | CURRENT | ::a ::b ::c | all run
+        ''      | ''              | CURRENT | ::a         | a stopped instance holds nothing up
+        2 500   | FORMER ::b      | FORMER  | ::a ::b     | a standby has not replayed the change
         """)
-    void passwordAndAddressesFollowTheInstances(String state, String login, Password wanted, Password accepted,
-            String admitted, String because) {
-        assertThat(beside(state, login)).as(because).returns(wanted, Logins::wanted)
-                .returns(accepted, logins -> logins.acceptedBy("b"))
-                .returns(admitted, logins -> String.join(" ", logins.addresses().orElse(List.of("all"))));
+    void passwordAndAddressesFollowTheInstances(String state, String login, Password accepted, String admitted,
+            String because) {
+        assertThat(beside(state, login)).as(because).returns(accepted, logins -> logins.acceptedBy("b"))
+                .returns(admitted, logins -> String.join(" ", logins.addresses()));
     }
 
     @Test

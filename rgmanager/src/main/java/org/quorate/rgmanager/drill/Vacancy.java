@@ -7,7 +7,7 @@ import java.util.List;
 final class Vacancy {
     /** The command that has stored a walk starts the first driver itself. */
     private static final Duration FIRST = Duration.ofSeconds(2);
-    /** A member of release 0.5.0 starts none, and the next one steps in after this time. */
+    /** The next member steps in after this time, since the one before it may hang. */
     private static final Duration GAP = Duration.ofSeconds(3);
     private static final int MOST_PLACES = 4;
     /** The node of the present step drives only if no other can, since the step may end its driver. */

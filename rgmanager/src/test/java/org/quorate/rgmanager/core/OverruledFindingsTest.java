@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.api.rgmanager.ServiceOrder;
 import org.quorate.whatif.Plan;
 
@@ -107,20 +106,5 @@ class OverruledFindingsTest extends OnProbedCluster {
         cluster.pass(30);
 
         assertThat(world.calls).filteredOn(call -> call.agent().line().equals("[stop] script:app")).hasSize(stops);
-    }
-
-    @Test
-    void aManagerOfTheLastReleaseHearsOfEachCopyThatCounts() {
-        create(service("all", DISK + APP));
-        world.ofLastRelease.add(2);
-        cluster.pass(30);
-        cluster.startByHand(3, "a", "script:app");
-        cluster.probe();
-
-        assertThat(ServiceWorld.snapshotIn(cluster.ask(new RgRequest.SnapshotQuery())).attributes())
-                .filteredOn(one -> one.name().equals("#seen-probe-3-service:a")).singleElement()
-                .matches(one -> one.value().startsWith("1 PART "));
-        assertThat(cluster.findings()).containsExactly("NAME_ONLY on 3");
-        assertThat(cluster.order(new ServiceOrder.Overrule(A, 3)).why()).contains("release 0.5.0");
     }
 }

@@ -117,19 +117,6 @@ class ReadinessTest {
     }
 
     @Test
-    void memberOfAnOlderReleaseIsNotWaitedFor() {
-        boot(A);
-        loseFirstNode();
-        world.ofLastRelease.add(1);
-        world.node(1).testTime = Duration.ofHours(1);
-
-        world.node(1).boot();
-        cluster.pass(8);
-
-        assertOn("a", 1);
-    }
-
-    @Test
     void drainPassesOverANodeWhoseLackIsNew() {
         boot(A);
         lack("a", 2);

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,8 +79,6 @@ public final class World {
     /** Whether an epoch without the victim comes before that word, as it does with voting records. */
     public boolean fencingMakesAnEpoch;
     boolean scriptsAreIdle;
-    /** The nodes whose managers report themselves as of release 0.5.0. */
-    final SortedSet<Integer> ofLastRelease = new TreeSet<>();
     /** By node: until when its messages to the managers are held up. */
     final Map<Integer, Moment> heldUntil = new TreeMap<>();
     /** By node: the writes that it misses, as it does if its next epoch overtakes them. A new epoch must follow. */
@@ -302,19 +299,12 @@ public final class World {
         node.wantsReboot |= line.endsWith("reboot this node to release its lock");
     }
 
-    private static GroupMessage.Report ofLastRelease(GroupMessage.Report own) {
-        return new GroupMessage.Report(own.fresh(), own.known(), own.records(), own.running(), own.busy(), own.locked(),
-                own.lockings(), own.wallSeconds(), own.unhandled(), own.decided(), GroupMessage.Report.PROBES,
-                own.maintained(), own.attributes(), own.failbacks());
-    }
-
     /** All members get the messages of an epoch in the order in which they were sent; who is not there yet, then. */
     private void send(Node from, long epoch, GroupMessage message) {
         if (from.epoch.number() != epoch || from.cutOff) {
             return;
         }
-        var told = new ServicesEvent.Told(epoch, from.id, message instanceof GroupMessage.Summary(var rest, var parts)
-                && ofLastRelease.contains(from.id) ? new GroupMessage.Summary(ofLastRelease(rest), parts) : message);
+        var told = new ServicesEvent.Told(epoch, from.id, message);
         for (Node to : membership.members()) {
             if (message instanceof GroupMessage.Write write && deafFor.getOrDefault(to.id, _ -> false).test(write)) {
                 continue;

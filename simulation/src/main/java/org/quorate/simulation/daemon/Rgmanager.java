@@ -238,12 +238,6 @@ public final class Rgmanager {
         }
     }
 
-    private GroupMessage asKnown(GroupMessage message) {
-        return message instanceof GroupMessage.Write write && write.successor() != 0 && !node.knowsSuccessors()
-                ? new GroupMessage.Write(write.record(), write.version(), write.event(), write.forChange(),
-                        write.decided(), write.intent()) : message;
-    }
-
     private void on(ServicesEvent event) {
         if (ended || !process.isAlive()) {
             return;
@@ -278,7 +272,7 @@ public final class Rgmanager {
             case ServicesEffect.JoinGroup _ -> cman.tell(new CmanRequest.JoinGroup(ManagerMembers.GROUP, false));
             case ServicesEffect.LeaveGroup _ -> cman.tell(new CmanRequest.LeaveGroup(ManagerMembers.GROUP));
             case ServicesEffect.Tell(var epoch, var message) -> cman.tell(new CmanRequest.Send(
-                    ManagerMembers.GROUP, epoch, 0, node.site().pack(asKnown(message))));
+                    ManagerMembers.GROUP, epoch, 0, node.site().pack(message)));
             case ServicesEffect.KillNode(var other, _) -> cman.tell(new CmanRequest.Kill(other));
             case ServicesEffect.TakeLock(var service, var number) -> locks.take(service, number);
             case ServicesEffect.DropLock(var service, _) -> locks.drop(service);

@@ -43,7 +43,6 @@ public final class SimulatedNode {
     private int rules = NodeReport.RULES;
     private boolean stopping;
     private boolean usesLocks = true;
-    private boolean knowsSuccessors = true;
     /** Whether an administrator has stopped rgmanager alone in this boot. */
     private boolean managerStopped;
     private Duration attributeDelay = USUAL_WRITE;
@@ -302,15 +301,6 @@ public final class SimulatedNode {
     public void stopManager(boolean inOrder) {
         managerStopped = true;
         rgmanager().ifPresent(inOrder ? Rgmanager::endInOrder : manager -> manager.process().end());
-    }
-
-    /** From now on, its rgmanager neither names nor hears the successor in a move, like that of release 0.5.0. */
-    public void knowsNoSuccessor() {
-        knowsSuccessors = false;
-    }
-
-    boolean knowsSuccessors() {
-        return knowsSuccessors;
     }
 
     /** Undoes {@link #stopManager}. */

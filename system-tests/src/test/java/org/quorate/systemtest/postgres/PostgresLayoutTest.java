@@ -224,50 +224,6 @@ class PostgresLayoutTest extends OnPostgresNodes {
         cluster.checkUntil(() -> b.attribute("readable").equals("1") && a.attribute("readable").isEmpty());
     }
 
-    @Tag("part-postgres")
-    @Test
-    void aRollingUpgradeReplacesThePasswordWhileTheServersRun() throws IOException {
-        create(3, "on");
-        cluster.sh("mkdir old && cd " + Releases.tree(Releases.FOURTH)
-                + " && cp -a --parents usr/lib/quorate usr/libexec usr/share/cluster " + folder + "/old");
-        Stream.of(a, b, c).forEach(node -> node.tree = folder.resolve("old"));
-        cluster.form();
-        String former = b.password();
-
-        b.tree = folder;
-        b.restart();
-        cluster.awaitSynchronous(b);
-        switchOver(a, b);
-        a.tree = folder;
-        a.restart();
-        c.succeeds("stop");
-        cluster.awaitSynchronous(a);
-        assertThat(b.accepts(former)).as("while no old instance runs").isFalse();
-        c.succeeds("start");
-        cluster.awaitSynchronous(c);
-        assertThat(b.accepts(former)).as("when one is back").isTrue();
-        cluster.checkUntil(() -> b.sql("select count(*) from pg_replication_slots where active").equals("2"));
-        String receiver = "select pid from pg_stat_wal_receiver where status = 'streaming'";
-        String connected = a.sql(receiver);
-        var server = c.postmaster();
-
-        c.tree = folder;
-        cluster.sh("touch usr/lib/quorate/contents");
-        cluster.checkUntil(() -> Stream.of(a, b, c).noneMatch(node -> node.accepts(former)));
-
-        assertThat(a.sql(receiver)).as("the new password ends no connection").isNotEmpty().isEqualTo(connected);
-        // The new supervisor gives its replica a connection option that 0.4.0 lacks, so that one connects again.
-        cluster.checkUntil(() -> c.sql(receiver + " and conninfo like '%wal_sender_timeout%'").matches("\\d+"));
-        assertThat(c.postmaster()).isEqualTo(server);
-        assertThat(List.of(a, b, c)).allMatch(node -> node.sql("select auth_method from pg_hba_file_rules"
-                + " where address = 'all'").equals("reject"));
-        b.sql("insert into t values (1)");
-        b.cutPower();
-        cluster.promote(c);
-        cluster.checkUntil(() -> c.sql("select count(*) from pg_stat_replication").equals("1"));
-        assertThat(c.rows()).isEqualTo("1");
-    }
-
     @Tag("part-upgrades")
     @Test
     void opensTheDataOfTheThirdReleaseAfterAFullStop() throws IOException {

@@ -18,9 +18,9 @@ public sealed interface FenceMessage {
      * @param history    the last fencing of each node, as far as the sender knows; only the first members send it
      * @param cutsMillis how long the sender needs to cut off another node, in milliseconds; 0 where it does not know.
      *                   Said again in the same epoch when it has changed
-     * @param switching  whether that includes the time of switching; releases before 0.6.0 tell only that of asking
-     * @param disproved  the methods that nobody may run again, as far as the sender knows; releases before 0.7.0
-     *                   neither send nor heed it
+     * @param switching  always true; release 0.6.0 would otherwise add a guess of the time of switching
+     * @param disproved  the methods that nobody may run again, as far as the sender knows; release 0.6.0
+     *                   neither sends nor heeds it
      * @param defersRace whether the sender begins a race late where fencing may have resumed it; release 0.6.0 does not
      */
     record Present(int services, long revision, List<Operation> operations, List<Fenced> history, long cutsMillis,

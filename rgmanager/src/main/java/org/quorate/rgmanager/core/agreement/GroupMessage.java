@@ -51,8 +51,7 @@ public sealed interface GroupMessage {
      * @param wallSeconds its wall-clock time, for what is concluded from all reports
      * @param unhandled where one member decides for all: what happened and was not decided about yet
      * @param decided  how many decisions about each service it knows of, without the decisions
-     * @param rules    {@link #READINESS}; release 0.5.0 says 4. Release 0.4.0 says 3, and ignores all orders beside a
-     *                 manager that says less
+     * @param rules    always {@link #READINESS}, and read only by release 0.6.0
      * @param maintained whether its node is in maintenance by its cluster.conf
      * @param attributes its table of node attributes
      * @param failbacks what it remembers for the services of managers that have restarted
@@ -61,9 +60,7 @@ public sealed interface GroupMessage {
             List<ServiceName> running, List<ServiceName> busy, boolean locked, long lockings,
             long wallSeconds, List<Occurrence> unhandled, List<Decided> decided, int rules,
             boolean maintained, AttributeReport attributes, List<OwedFailback> failbacks) implements Reporting {
-        /** The rules of a manager of release 0.5.0. */
-        public static final int PROBES = 4;
-        /** The rules of a manager that also tests its node's readiness, compares identities and overrules findings. */
+        /** The rules of a manager that tests its node's readiness, compares identities and overrules findings. */
         public static final int READINESS = 5;
 
         public Report {
@@ -201,7 +198,7 @@ public sealed interface GroupMessage {
      * @param asker    node id; 0 for a round that all members want, which is made once however many ask
      * @param id       tells the asker's rounds apart
      * @param version  the oldest version of cluster.conf to probe by
-     * @param restarts whether an order is about to stop these services and start them again; never from release 0.5.0
+     * @param restarts whether an order is about to stop these services and start them again
      */
     record Probe(int asker, long id, ProbePurpose purpose, int version, List<ServiceName> services, boolean restarts)
             implements GroupMessage {

@@ -35,7 +35,7 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         HANDS_ON,
         /** Ends the hands-off of a node that is known to be off. */
         RELEASE,
-        /** The finding on the node of the question is not to count. Release 0.5.0 cannot read this. */
+        /** The finding on the node of the question is not to count. */
         OVERRULE,
         /** Owners apply the updates that the service of the question has missed, or else those of its node. */
         APPLY_UPDATES,

@@ -83,16 +83,6 @@ public final class ReportExchange {
         return reports.values().stream().flatMap(report -> report.failbacks().stream()).toList();
     }
 
-    /** Whether no manager is of release 0.5.0, which reads only format 1 of the sightings. */
-    public boolean allIdentify() {
-        return reports.values().stream().allMatch(report -> report.rules() >= Report.READINESS);
-    }
-
-    /** The managers that answer questions about their nodes' readiness; those of release 0.5.0 do not. */
-    public List<Integer> readinessTesters() {
-        return reports.keySet().stream().filter(node -> reports.get(node).rules() >= Report.READINESS).toList();
-    }
-
     /** What any of them knows to have happened and not to be decided about. */
     public List<Occurrence> unhandled() {
         return reports.values().stream().flatMap(r -> r.unhandled().stream()).distinct().toList();

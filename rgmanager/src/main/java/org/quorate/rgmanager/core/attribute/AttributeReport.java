@@ -7,7 +7,7 @@ import org.quorate.wire.internal.Keepers;
 /**
  * A manager's table, as it reports it when an epoch begins.
  *
- * @param understood true in every report, and not read; it is part of the digests that release 0.5.0 compares
+ * @param understood true in every report, and not read; it is part of the digests that release 0.6.0 compares
  * @param complete   whether it has been with the others ever since they were known to have the newest values
  * @param stamp      the age of {@code passing}
  * @param passing    the values that last until a reboot

@@ -28,7 +28,7 @@ public final class Sightings {
             .collect(Collectors.joining("|"));
     /**
      * Format 1 has the kind, since, the version, the resource and the output. Format 2 has the credence and the list of
-     * {@code PATH=IDENTITY} before those. Release 0.5.0 ignores it.
+     * {@code PATH=IDENTITY} before those.
      */
     private static final Pattern VALUE = Pattern.compile("(?:1|2 (" + CREDENCES + ") ([^ ]*)) (" + KINDS
             + ") (\\d{1,18}) (-?\\d{1,10}) ([^ ]*) (.*)", Pattern.DOTALL);

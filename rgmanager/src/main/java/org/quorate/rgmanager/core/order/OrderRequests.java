@@ -150,9 +150,6 @@ public final class OrderRequests {
     private void overrule(long client, ServiceName service, int node) {
         if (!context.isConfigured(node)) {
             refuse(client, ServiceResult.NO_NODE, "name a node of cluster.conf");
-        } else if (!probes.sightings().allIdentify()) {
-            refuse(client, ServiceResult.FAILURE, "a member runs release 0.5.0, which cannot overrule a finding; finish"
-                    + " the upgrade first");
         } else if (isDeclared(service) && probes.sightings().toOverrule(service, node).isEmpty()) {
             refuse(client, ServiceResult.INVALID, "the probes have found nothing of " + service + " on "
                     + context.nameOf(node));

@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.state.PeerCalls;
 
 /** The call of {@link OrderCall#RUN_CHECKS} to all owners at once, and their answers. */
 record OwnerChecks(CoreContext context, PeerCalls peerCalls) {
-    /** An owner's answer. A manager of release 0.5.0 says whether it has settled, and never YES or NO. */
+    /** An owner's answer. */
     static Answer answer(List<String> troubles) {
         return new Answer(troubles.isEmpty() ? ServiceResult.YES : ServiceResult.NO, 0, String.join("; ", troubles));
     }
@@ -40,10 +40,7 @@ record OwnerChecks(CoreContext context, PeerCalls peerCalls) {
     }
 
     private String trouble(int node, Answer answer) {
-        return switch (answer.result()) {
-            case YES, NO -> answer.why();
-            case NO_NODE -> "rgmanager on " + context.nameOf(node) + " has left before its checks ended";
-            default -> context.nameOf(node) + " runs release 0.5.0, which makes only its regular checks";
-        };
+        return answer.result() == ServiceResult.NO_NODE
+                ? "rgmanager on " + context.nameOf(node) + " has left before its checks ended" : answer.why();
     }
 }

@@ -14,7 +14,7 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 public final class PartNames {
     /** These are nothing by themselves, or their agents accept only what several nodes may have at once. */
     private static final List<String> ANYWHERE = List.of("service", "clusterfs", "netfs", "nfsclient", "nfsexport");
-    /** These need no lock by their name. Other types keep that one, which nodes of release 0.5.0 take too. */
+    /** These need no lock by their name. Other types keep that one, which nodes of release 0.6.0 take too. */
     private static final List<String> NAMED_BY_OBJECT = List.of("ip", "lvm", "ocf:IPaddr2", "ocf:IPaddr");
 
     private PartNames() {}

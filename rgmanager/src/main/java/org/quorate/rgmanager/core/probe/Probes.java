@@ -178,7 +178,6 @@ public final class Probes {
      */
     public void agreed(ReportExchange complete, Collection<ServiceRecord> before) {
         rounds.agreed();
-        sightings.agreed(complete);
         var newcomers = complete.newcomers(context.self());
         if (looks && (!hasAgreed || newcomers.contains(context.self()))) {
             schedule.joined(cleaned::contains);

@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.change.ChangeScope;
@@ -35,8 +34,6 @@ public final class SightingWrites {
     private final AttributeWrites writes;
     private final Sightings sightings;
     private final Credibility credibility;
-    /** Whether all managers of the last agreement read format 2. */
-    private boolean allIdentify = true;
     /** False only in a rehearsal, whose clock is virtual. */
     private boolean dates = true;
 
@@ -46,15 +43,6 @@ public final class SightingWrites {
         this.workers = workers;
         this.writes = writes;
         sightings = context.attributes().sightings();
-    }
-
-    /** All managers have reported. */
-    void agreed(ReportExchange complete) {
-        allIdentify = complete.allIdentify();
-    }
-
-    public boolean allIdentify() {
-        return allIdentify;
     }
 
     void rehearse() {
@@ -79,7 +67,7 @@ public final class SightingWrites {
     /** A probe of this node has ended. */
     void probed(Optional<Sighting> before, Optional<Sighting> found) {
         String here = context.nameOf(context.self());
-        var now = found.map(this::readableByAll).map(seen -> dates ? seen : seen.undated());
+        var now = found.map(seen -> dates ? seen : seen.undated());
         if (now.isEmpty()) {
             before.filter(seen -> seen.kind().isStray() && SightingRules.objects(seen)).ifPresent(seen ->
                     new Decisions(context).tell(seen.service(), "probe on " + here, "the stray copy has gone"));
@@ -90,14 +78,6 @@ public final class SightingWrites {
                     .map(details -> ": " + details).orElse(""));
             write(seen.node(), Sightings.attribute(now.get()));
         }
-    }
-
-    /** Release 0.5.0 has to know each copy that counts, and none that does not. */
-    private Sighting readableByAll(Sighting seen) {
-        boolean counts = SightingRules.judge(context.configuration(), seen).filter(one -> one.has(Credence.FULL)
-                || one.has(Credence.NAME_ONLY) && one.kind().isStray()).isPresent();
-        return allIdentify || !counts ? seen : new Sighting(seen.service(), seen.node(), seen.kind(), seen.resource(),
-                seen.since(), seen.version(), seen.output());
     }
 
     /** A record was replaced. Some agents elect by failing a promotion, which is no fault of the node. */

@@ -23,7 +23,7 @@ import org.quorate.time.Moment;
 /**
  * The rounds in which all members test whether they are ready for some services: the entry to this package.
  *
- * <p>A question and its answers are writes of node attributes, which a manager of release 0.5.0 stores and ignores.
+ * <p>A question and its answers are writes of node attributes.
  * A member writes its findings before its answer, so all members know them when a round ends. All members follow each
  * round, and so agree on whether a move is still owed.
  */
@@ -52,7 +52,7 @@ public final class Readiness {
     private final SortedMap<ServiceName, Moment> watched = new TreeMap<>();
     /** The previews that wait for a round; each stays for at most {@link #BEFORE_PREVIEW}. */
     private final List<Preview> previews = new ArrayList<>();
-    /** The managers of the last agreement that answer questions. */
+    /** The managers of the last agreement. */
     private List<Integer> testers = List.of();
     /** The number of this manager's questions; only grows. */
     private long questions;
@@ -149,7 +149,7 @@ public final class Readiness {
 
     /** All managers have reported. Questions and answers of the epoch before may be lost. */
     public void agreed(ReportExchange complete) {
-        testers = complete.readinessTesters();
+        testers = List.copyOf(complete.managers().keySet());
         watched.clear();
         List.copyOf(rounds.keySet()).forEach(id -> end(id, false));
     }

@@ -70,7 +70,7 @@ class ReportCollectionTest {
     private static Report report(int node, int version) {
         var record = new VersionedRecord(ServiceRecord.unwritten(new ServiceName("service:web")), version, 0);
         return new Report(false, new TreeMap<>(), version == 0 ? List.of() : List.of(record), List.of(),
-                List.of(new ServiceName("service:of" + node)), false, 0, 0, List.of(), List.of(), Report.PROBES,
+                List.of(new ServiceName("service:of" + node)), false, 0, 0, List.of(), List.of(), Report.READINESS,
                 false, AttributeReport.NONE, List.of());
     }
 }

@@ -35,6 +35,6 @@ class ReportExchangeTest {
 
     private static GroupMessage.Report report(String known) {
         return new GroupMessage.Report(known.isEmpty(), managers(known), List.of(), List.of(), List.of(), false, 0, 0,
-                List.of(), List.of(), GroupMessage.Report.PROBES, false, AttributeReport.NONE, List.of());
+                List.of(), List.of(), GroupMessage.Report.READINESS, false, AttributeReport.NONE, List.of());
     }
 }
