@@ -117,9 +117,9 @@ public final class OrderClient {
             if (client.isOpen()) {
                 throw failed;
             }
-            // Release 0.3.0 closes the connection at an unknown message. Unlike a dead daemon, it takes another.
+            // The last release closes the connection at an unknown message. Unlike a dead daemon, it takes another.
             connect().close();
-            throw new RefusedException(new Refused("ENOTSUP", "rgmanager on this node is of release 0.3.0 or older,"
+            throw new RefusedException(new Refused("ENOTSUP", "rgmanager on this node is of an older release,"
                     + " which does not know this order", "upgrade it, and restart it"));
         } finally {
             client.close();

@@ -374,20 +374,6 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
-    @Tag("nightly")
-    void aPatchWaitsForTheCommandOfAnOlderRelease() {
-        // A patch needs a cluster that is well, and other cases make the service fail.
-        exits(0, "quorate service clear shop");
-
-        assertThat(exits(0, """
-                setsid flock -o /run/cluster sh -c '
-                    until grep -qs "^Step 2" /tmp/patch; do sleep 0.1; done
-                    sleep 4; echo old >> /var/order' < /dev/null > /dev/null 2>&1 &
-                timeout 120 quorate node patch --node node1 --force -- 'echo new >> /var/order' > /tmp/patch
-                cat /var/order""")).endsWith("old\nnew\n");
-    }
-
-    @Test
     void aCommandLineStaysOutOfAReport() {
         assertThat(exits(0, """
                 sed 's|<rm[^>]*>|&<check name="c" program="true -a Hunter2"/>|' /etc/template > /tmp/check.conf

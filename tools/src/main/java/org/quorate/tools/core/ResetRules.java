@@ -19,7 +19,7 @@ public record ResetRules(WalkStep step) {
     /** Why a new boot of the node could not be recognized; empty if it could. */
     public Optional<String> unknownBoot(Boots boots) {
         return boots.byNode().containsKey(step.node()) ? Optional.empty()
-                : Optional.of(step.node() + " does not tell when it has booted; it may have an older release");
+                : Optional.of(step.node() + " does not tell when it has booted");
     }
 
     /** What is missing until the node has booted since the mark, and takes part again; empty if nothing is. */

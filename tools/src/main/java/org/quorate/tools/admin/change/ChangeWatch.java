@@ -64,19 +64,12 @@ public record ChangeWatch(Paths paths, SettleWait settle, Touched touched, Momen
     }
 
     private RgReply.Ended askHere(Duration limit) throws IOException {
-        return reporting((client, waiting) -> {
-            try {
-                return client.awaitChange(touched, age(), limit, waiting);
-            } catch (RefusedException notRestarted) {
-                // An archive may have been unpacked over the daemons of 0.4.0, and commands must still stop those.
-                return client.awaitSettled(limit, waiting);
-            }
-        });
+        return reporting((client, waiting) -> client.awaitChange(touched, age(), limit, waiting));
     }
 
     /** The member waits a few seconds for the services before it answers. */
     private RgReply.Ended ask(String member) {
-        var unknown = new RgReply.Ended(ServiceResult.NO_NODE, 0, "ccsd does not answer, or has an older release");
+        var unknown = new RgReply.Ended(ServiceResult.NO_NODE, 0, "ccsd does not answer");
         try {
             return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)
                     .ask(new InternalRequest.ChangeQuery(member, touched, age().toMillis()))

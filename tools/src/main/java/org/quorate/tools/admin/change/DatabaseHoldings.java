@@ -94,7 +94,7 @@ record DatabaseHoldings(ActiveConfig active) {
         return Holdings.parse(active.orders().value(node, attribute));
     }
 
-    /** Whether these nodes do so in time. One without the attribute is of an older release, and is not waited for. */
+    /** Whether these nodes do so in time. One without the attribute is not waited for. */
     private boolean publishAnew(List<String> nodes, String attribute) throws IOException, InterruptedException {
         var orders = active.orders();
         for (String node : nodes) {

@@ -99,7 +99,7 @@ record Template(String name, byte[] bytes) {
                 ? Optional.empty() : mark;
     }
 
-    /** The validator knows a whole outline. This also finds a pasted part of one, and the outline of release 0.4.0. */
+    /** The validator knows a whole outline. This also finds a pasted part of one. */
     void requireRealValues(ClusterConfig active) throws WrongInput {
         var root = draft().names().root();
         var real = Stream.concat(attributes(active.root()), attributes(root).filter(one -> one.name().equals("name")))

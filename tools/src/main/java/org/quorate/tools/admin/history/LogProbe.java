@@ -47,7 +47,7 @@ public final class LogProbe implements Callable<Integer> {
     @Parameters(paramLabel = "SINCE_MS")
     private long sinceMs;
 
-    /** Accepted for release 0.5.0, and ignored. */
+    /** Release 0.6.0 gives it; it is ignored. */
     @Option(names = "--verbose")
     boolean verbose;
 

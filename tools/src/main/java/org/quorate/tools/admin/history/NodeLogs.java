@@ -23,9 +23,8 @@ record NodeLogs(MergedLogs merged, List<String> notes, boolean complete) {
     static NodeLogs fetch(long sinceMs, SequencedMap<String, Long> untilMs) {
         var nodes = List.copyOf(untilMs.keySet());
         long began = System.currentTimeMillis();
-        // Without the option, release 0.5.0 leaves out the lines that it takes for routine.
         var results = NodeSteps.inCluster(Paths.ofSystem(), LIMIT)
-                .runOn(nodes, "quorate probe-history --verbose " + sinceMs, "");
+                .runOn(nodes, "quorate probe-history " + sinceMs, "");
         long ended = System.currentTimeMillis();
         var entries = new TreeMap<String, List<LogEntry>>();
         var notes = new ArrayList<String>();

@@ -92,11 +92,10 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
         var result = steps.runOn(List.of(node), "nice /" + PredictorProcess.INSTALLED + " "
                 + PredictorProcess.PATIENT.toSeconds() + " " + PredictorProcess.NODES, PredictorProcess.encode(plan))
                 .getFirst().getValue();
-        var unknown = Preview.unknown(node + " gave no prediction; it may lack quorum, or have an older release");
+        var unknown = Preview.unknown(node + " gave no prediction; it may lack quorum");
         try {
-            var preview = result.success() ? PredictorProcess.decode(result.out(), Preview.class) : unknown;
-            // Release 0.4.0 takes the plan for another question.
-            return preview.unknown() == null ? unknown : Wording.QUORATE.all(Preview.class, preview);
+            return result.success()
+                    ? Wording.QUORATE.all(Preview.class, PredictorProcess.decode(result.out(), Preview.class)) : unknown;
         } catch (IOException unreadable) {
             return unknown;
         }

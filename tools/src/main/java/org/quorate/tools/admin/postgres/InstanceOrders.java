@@ -119,7 +119,7 @@ final class InstanceOrders {
                 orders.take(new Plan.Step(Plan.Action.CONVALESCE, service, node), progress);
             }
             TAKING.require(() -> orders.value(node, attribute).isEmpty() ? Optional.empty() : Optional.of(node
-                    + " has not taken the order yet; only the agent of 0.5.0 or later can"));
+                    + " has not taken the order yet"));
         } finally {
             orders.setValue(node, attribute, "");
         }

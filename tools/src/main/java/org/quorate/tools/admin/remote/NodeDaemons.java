@@ -7,12 +7,11 @@ import java.util.stream.Collectors;
 
 /** Starts and stops the daemons of nodes, by systemd or else by the init scripts. */
 public record NodeDaemons(NodeSteps steps) {
-    /** systemctl only says where to look for the cause. Release 0.5.0 lacks the file. */
+    /** systemctl only says where to look for the cause. */
     private static final String START_UNIT = """
             start_or_explain() {
                 systemctl start "$@" && return
-                functions=/usr/lib/quorate/quorate-functions
-                if [ -r $functions ]; then (set +e; . $functions; explain_start "$1") >&2; fi
+                (set +e; . /usr/lib/quorate/quorate-functions; explain_start "$1") >&2
                 exit 1
             }
             """;
@@ -63,9 +62,8 @@ public record NodeDaemons(NodeSteps steps) {
             "if [ -d /run/systemd/system ]; then systemctl stop rgmanager; else /etc/init.d/rgmanager stop; fi";
     /** The answer of {@link #SERVICES_LEFT} on a node that has no services, but still GFS2 or shared LVM. */
     private static final String KERNEL = "kernel";
-    /** rgmanager also ends in order if a service has failed to stop. Release 0.5.0 lacks the file. */
+    /** rgmanager also ends in order if a service has failed to stop. */
     private static final String SERVICES_LEFT = """
-            [ -r /usr/lib/quorate/quorate-functions ] || exit 0
             . /usr/lib/quorate/quorate-functions
             services_left || ! grep -qs ^kernel: /run/cluster/dlmd.lockspaces || echo kernel
             """;

@@ -11,7 +11,7 @@ import org.quorate.walk.Outage;
 
 /**
  * Corrects the outages of a walk by the cluster's record of events. Only that knows when a lost node was last heard,
- * and what has happened while the walk had no driver. Daemons of release 0.5.0 keep no record.
+ * and what has happened while the walk had no driver.
  */
 record RecordedOutages(Journal journal) {
     void read(Paths paths) {

@@ -12,7 +12,7 @@ import org.quorate.wire.internal.WalkNote;
 
 /**
  * The right to write the journal and to take steps. It is a lock of the cluster, so it passes from a node that is cut
- * off only once that is fenced. A command of release 0.5.0 takes the same.
+ * off only once that is fenced.
  */
 record WalkLock(LockSession session) implements AutoCloseable {
     /**

@@ -27,7 +27,7 @@ final class Watcher {
 
     private static final Duration LOOK = Duration.ofMillis(250);
     private static final int LOOKS_PER_ROUND = 4;
-    /** The members start a driver sooner, unless their daemons are of release 0.5.0. */
+    /** The members start a driver sooner, unless they hang. */
     private static final Duration VACANCY = Duration.ofSeconds(25);
     private static final Duration REMOVAL = Duration.ofSeconds(20);
 
