@@ -64,7 +64,7 @@ final class ReplicationAccess {
         if (passwords.isEmpty()) {
             return;
         }
-        server.wantPassword(Password.CURRENT, passwords.get(Password.CURRENT));
+        server.wantPassword(passwords.get(Password.CURRENT));
         String text = view.nodes().stream().map(node -> node.replace(":", "\\:") + ":*:*:" + Resource.ROLE + ":"
                 + passwords.get(logins.acceptedBy(node)) + "\n").collect(Collectors.joining());
         if (!text.equals(TextFiles.read(resource.passwordFile()))) {

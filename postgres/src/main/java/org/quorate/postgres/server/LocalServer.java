@@ -70,8 +70,8 @@ public final class LocalServer {
     }
 
     /** Sets the password that {@link #ensureRole} gives the role. */
-    public void wantPassword(Password kind, String text) {
-        sessions.want(new Credential(kind, text));
+    public void wantPassword(String text) {
+        sessions.want(new Credential(Password.CURRENT, text));
     }
 
     /** The password that the role had at the last check that could tell. */

@@ -94,8 +94,8 @@ record NodeEffects(Paths paths, ClusterConfig config, NodeSteps steps) {
                 .getFirst().getValue();
         var unknown = Preview.unknown(node + " gave no prediction; it may lack quorum");
         try {
-            return result.success()
-                    ? Wording.QUORATE.all(Preview.class, PredictorProcess.decode(result.out(), Preview.class)) : unknown;
+            var preview = result.success() ? PredictorProcess.decode(result.out(), Preview.class) : unknown;
+            return Wording.QUORATE.all(Preview.class, preview);
         } catch (IOException unreadable) {
             return unknown;
         }
