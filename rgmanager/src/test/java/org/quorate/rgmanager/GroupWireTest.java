@@ -69,8 +69,10 @@ class GroupWireTest {
     @CsvSource({"starting, false", "failed-start, true"})
     void onlyAFailedStartTravelsAsStarted(String form, boolean failed) throws Exception {
         var starting = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STARTING, 5);
+        var write = new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, failed, 0);
 
-        assertForm(form, new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, failed, 0));
+        assertForm(form + "-with-successor", write);
+        assertThat(GroupWire.ALL.unpack(HexFormat.of().parseHex(hexOf(form)))).isEqualTo(write);
     }
 
     @Test
@@ -105,12 +107,15 @@ class GroupWireTest {
     }
 
     private static void assertForm(String form, GroupMessage message) throws IOException, MalformedFrameException {
-        String hex;
-        try (var table = GroupWireTest.class.getResourceAsStream("group-wire.txt")) {
-            hex = new String(table.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith(form + " "))
-                    .findFirst().orElseThrow().substring(form.length() + 1);
-        }
+        String hex = hexOf(form);
         assertThat(HexFormat.of().formatHex(GroupWire.ALL.pack(message))).isEqualTo(hex);
         assertThat(GroupWire.ALL.unpack(HexFormat.of().parseHex(hex))).isEqualTo(message);
+    }
+
+    private static String hexOf(String form) throws IOException {
+        try (var table = GroupWireTest.class.getResourceAsStream("group-wire.txt")) {
+            return new String(table.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith(form + " "))
+                    .findFirst().orElseThrow().substring(form.length() + 1);
+        }
     }
 }

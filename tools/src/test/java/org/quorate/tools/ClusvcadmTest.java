@@ -297,7 +297,7 @@ class ClusvcadmTest {
 
         for (String arguments : List.of("--wait", "--reset-failures a")) {
             assertThat(clusvcadm(arguments.split(" "))).isEqualTo(248);
-            assertThat(err.text()).startsWith("clusvcadm: rgmanager on this node is of release 0.3.0");
+            assertThat(err.text()).startsWith("clusvcadm: rgmanager on this node is of an older release");
         }
     }
 

@@ -59,11 +59,11 @@ class GatheredNewsTest {
     @ParameterizedTest(name = "{5}")
     @CsvSource(delimiter = '|', textBlock = """
         # rules of node 1 | expected by an order | in the new file | nodes that read it | epochs | because
-          6 | 0  | 13 | 13 | 0 | only the version has changed
-          6 | 0  | 14 | 13 | 1 | the votes have changed, and the last reader begins the epoch
-          6 | 15 | 13 | 13 | 1 | an update restores the votes that an order has changed
-          6 | 0  | 13 | 12 | 1 | a node has missed the update, and learns of it by an epoch
-          5 | 0  | 13 | 13 | 0 | the last release hears of a version in the same way
+          7 | 0  | 13 | 13 | 0 | only the version has changed
+          7 | 0  | 14 | 13 | 1 | the votes have changed, and the last reader begins the epoch
+          7 | 15 | 13 | 13 | 1 | an update restores the votes that an order has changed
+          7 | 0  | 13 | 12 | 1 | a node has missed the update, and learns of it by an epoch
+          6 | 0  | 13 | 13 | 0 | the last release hears of a version in the same way
         """)
     void anUpdateBeginsAnEpochOnlyIfItNeedsOne(int rules, int ordered, int expected, int readers, int epochs,
             String because) {

@@ -228,8 +228,7 @@ public final class Rgmanager {
                 on(new ServicesEvent.EpochInstalled(installed));
             }
             case CmanEvent.Delivered(var to, var epoch, var from, var payload) when to.equals(ManagerMembers.GROUP) ->
-                    on(new ServicesEvent.Told(epoch, from.number(),
-                            asKnown((GroupMessage) node.site().unpack(payload))));
+                    on(new ServicesEvent.Told(epoch, from.number(), (GroupMessage) node.site().unpack(payload)));
             case CmanEvent.NodeFenced fenced ->
                     on(ServicesEvent.NodeFenced.of(fenced));
             case CmanEvent.ShutdownAsked(var attempt, _) -> cman.tell(new CmanRequest.AnswerShutdown(attempt, false));
