@@ -14,8 +14,8 @@ import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.time.Moment;
 
 /**
- * The exit of a node that has met a release too old for it. The older nodes have made it a member by then, and would
- * fence it if it just ended, so it says goodbye first. From then on it takes part in nothing.
+ * The exit of a node that has met a release too old for it. The older nodes may have made it a member by then, and
+ * would fence it if it just ended, so it says goodbye first. From then on it takes part in nothing.
  */
 final class Withdrawal {
     private final LocalMember me;

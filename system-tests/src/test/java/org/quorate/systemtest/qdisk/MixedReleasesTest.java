@@ -116,6 +116,7 @@ class MixedReleasesTest {
         cluster.boot(old);
         var lostQuorum = inquorateEpochs(old);
         var upgraded = network.c();
+        long epochs = epochs(network.a());
 
         var start = DiskCluster.service(upgraded, "cman", "start");
 
@@ -124,10 +125,9 @@ class MixedReleasesTest {
         assertThat(List.of(start.out() + start.err(), upgraded.logs(), upgraded.run("cman_tool", "status").err(),
                 upgraded.run("clustat").err(), upgraded.run("quorate", "check").out()))
                 .allSatisfy(text -> assertThat(text).contains(why));
-        for (var host : old) {
-            cluster.until("the end of the visit", () -> host.logs().matches("(?s).*10.77.0.3 (left|failed).*"));
-            assertThat(host.logs()).doesNotContain("10.77.0.3 failed");
-        }
+        cluster.until("the end of the visit", () -> epochs(network.a()) > epochs);
+        assertThat(old).allSatisfy(host ->
+                assertThat(host.logs()).doesNotContain("10.77.0.3 joined", "10.77.0.3 failed"));
         assertThat(inquorateEpochs(old)).isEqualTo(lostQuorum);
         assertThat(cluster.starts()).hasSize(1);
         assertThat(cluster.fenced()).isEmpty();
@@ -193,11 +193,18 @@ class MixedReleasesTest {
 
             var lostQuorum = inquorateEpochs(upgraded);
             int starts = cluster.starts().size();
+            long epochs = epochs(forgotten);
             // That release's script may go on waiting for a cmand that has ended.
             forgotten.run("sh", "-c", forgotten.root() + "/etc/init.d/cman start > /dev/null 2>&1 &").well();
             String why = "release " + release + " is too old for this cluster; upgrade 10.77.0.3";
-            cluster.until("the old node's end", () -> forgotten.logs().contains(why));
-            assertThat(network.a().logs()).contains(why);
+            cluster.until("the refusal", () -> network.a().logs().contains(why));
+            if (withoutRecords) {
+                cluster.until("the old node's end", () -> forgotten.logs().contains(why));
+            } else {
+                // It waits for the members to store its record, and heeds no order to end before that.
+                assertThat(forgotten.run("cman_tool", "wait", "-q", "-t", "30").status()).isNotZero();
+                assertThat(epochs(forgotten)).isEqualTo(epochs);
+            }
             assertThat(inquorateEpochs(upgraded)).isEqualTo(lostQuorum);
             assertThat(cluster.starts()).hasSize(starts);
             assertThat(cluster.fenced()).isEmpty();
@@ -211,6 +218,10 @@ class MixedReleasesTest {
         }
         DiskCluster.mkqdisk(network.a(), disk.path(), "trio").well();
         return disk;
+    }
+
+    private static long epochs(Host host) throws Exception {
+        return host.logs().lines().filter(line -> line.matches(".* cmand INFO  epoch [0-9]+: .*")).count();
     }
 
     private void bootAll(Path tree) throws Exception {

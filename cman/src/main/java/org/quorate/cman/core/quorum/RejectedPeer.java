@@ -21,7 +21,7 @@ public record RejectedPeer(NodeReport node, Remedy remedy, int version, String w
         UPDATE,
         /** A victim whose number it has is fenced. */
         FENCING,
-        /** Nothing: its release is too old. It cannot tell that, so the members have its cmand end. */
+        /** Nothing: its release is too old. It cannot tell that, so the members order its cmand to end. */
         UPGRADE,
         /** Nothing: older nodes take it for a member by rules that it lacks. It says goodbye to them, and ends. */
         WITHDRAWAL
