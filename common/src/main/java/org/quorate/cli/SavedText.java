@@ -1,12 +1,10 @@
 package org.quorate.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,21 +12,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Small text files as editors and shells save them. */
+/** Small text files in UTF-8, as editors and shells save them. */
 public final class SavedText {
     private static final int MOST_BYTES = 64 * 1024;
 
     private SavedText() {}
 
-    /** UTF-16 after its byte order mark, else UTF-8. */
-    static Charset charsetOf(byte[] bytes) {
-        // Neither byte occurs in UTF-8.
-        return bytes.length > 0 && (bytes[0] == (byte) 0xFE || bytes[0] == (byte) 0xFF) ? UTF_16 : UTF_8;
-    }
-
     /** The text of a key or certificate, without invisible characters, and with plain spaces for all others. */
     public static String plain(byte[] bytes) {
-        return new String(bytes, charsetOf(bytes)).replaceAll("\\p{Cf}", "").replaceAll("\\p{Zs}", " ");
+        return new String(bytes, UTF_8).replaceAll("\\p{Cf}", "").replaceAll("\\p{Zs}", " ");
+    }
+
+    /**
+     * The text of a file, without its byte order mark.
+     *
+     * @throws CharacterCodingException if it is not text in UTF-8
+     */
+    public static String decode(byte[] bytes) throws CharacterCodingException {
+        String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        if (text.indexOf(0) >= 0) {
+            throw new CharacterCodingException();
+        }
+        return text.substring(text.startsWith("\uFEFF") ? 1 : 0);
     }
 
     /**
@@ -43,7 +48,8 @@ public final class SavedText {
             if (bytes.length > MOST_BYTES) {
                 throw new IOException("the file is larger than " + MOST_BYTES / 1024 + " KiB");
             }
-            return decode(bytes);
+            return Optional.of(decode(bytes).lines().toList()).filter(lines -> !lines.isEmpty())
+                    .orElseThrow(() -> new IOException("the file is empty"));
         } catch (IOException failed) {
             throw new IOException("cannot read " + what + " from " + file + ": " + switch (failed) {
                 case NoSuchFileException _ -> "no such file";
@@ -52,15 +58,5 @@ public final class SavedText {
                 default -> failed.getMessage();
             }, failed);
         }
-    }
-
-    private static List<String> decode(byte[] bytes) throws IOException {
-        String text = SavedText.charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        if (text.indexOf(0) >= 0) {
-            throw new CharacterCodingException();
-        }
-        return Optional.of(text.substring(text.startsWith("\uFEFF") ? 1 : 0).lines().toList())
-                .filter(lines -> !lines.isEmpty())
-                .orElseThrow(() -> new IOException("the file is empty"));
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordFileTest {
     private static final String PASSWORD = "密码 &#x";
@@ -20,11 +21,11 @@ class PasswordFileTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest(name = "{0}, with mark: {1}")
-    @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
-    void readsTheSamePasswordHoweverItWasSaved(String charset, boolean mark) throws Exception {
+    @ParameterizedTest(name = "with mark: {0}")
+    @ValueSource(booleans = {false, true})
+    void readsTheSamePasswordHoweverItWasSaved(boolean mark) throws Exception {
         for (String end : new String[] {"", "\n", "\r\n", "\r\n\r\n"}) {
-            assertThat(PasswordFile.read(save((mark ? "\uFEFF" : "") + PASSWORD + end, charset), warnings::add))
+            assertThat(PasswordFile.read(save((mark ? "\uFEFF" : "") + PASSWORD + end, "UTF-8"), warnings::add))
                     .isEqualTo(PASSWORD);
         }
         assertThat(warnings).isEmpty();
@@ -61,7 +62,8 @@ class PasswordFileTest {
     }
 
     @ParameterizedTest(name = "{1}: {2}")
-    @CsvSource({"密码, GBK, it is not UTF-8", "secret, UTF-16LE, it is not UTF-8", "'', UTF-8, the file is empty"})
+    @CsvSource({"密码, GBK, it is not UTF-8", "secret, UTF-16LE, it is not UTF-8", "secret, UTF-16, it is not UTF-8",
+        "'', UTF-8, the file is empty"})
     void namesTheCause(String text, String charset, String cause) throws Exception {
         var file = save(text, charset);
         assertThatThrownBy(() -> PasswordFile.read(file, warnings::add))

@@ -84,7 +84,7 @@ class HostileFilesTest {
     @Test
     void aFileIsReadInTheEncodingThatItHas() {
         String text = OPEN.replace("'c'", "'h\u00e4fen'") + "<clusternodes/></cluster>";
-        for (Charset charset : List.of(UTF_8, UTF_16, UTF_16LE, ISO_8859_1)) {
+        for (Charset charset : List.of(UTF_8, UTF_16, UTF_16LE, ISO_8859_1, Charset.forName("GB18030"))) {
             String declared = "<?xml version='1.0' encoding='" + charset.name().replace("LE", "") + "'?>" + text;
             assertThat(name(declared.getBytes(charset))).as(charset.name()).isEqualTo("h\u00e4fen");
         }
@@ -102,7 +102,8 @@ class HostileFilesTest {
                 .isEqualTo("1:1 xml-syntax");
         assertThat(code(("<?xml version='1.0' encoding='US-ASCII'?>\n" + text).getBytes(UTF_8)))
                 .isEqualTo("2:17 xml-syntax");
-        assertThat(code(text.getBytes(Charset.forName("UTF-32BE")))).endsWith("xml-syntax");
+        assertThat(code(("\ufeff<?xml version='1.0' encoding='GBK'?>" + text).getBytes(UTF_8)))
+                .isEqualTo("1:1 xml-syntax");
         assertThat(code(new byte[100])).isEqualTo("1:1 xml-syntax");
     }
 

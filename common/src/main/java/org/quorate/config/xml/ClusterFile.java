@@ -66,6 +66,19 @@ public record ClusterFile(Optional<Element> root, List<Problem> problems) {
         }
     }
 
+    /**
+     * The root element of XML that may have a DOCTYPE; empty if it is not well-formed, or beyond a limit. An entity
+     * that the DOCTYPE declares stays unknown, so its use is a fault.
+     */
+    public static Optional<Element> rootAfterDoctype(byte[] bytes) {
+        try {
+            return bytes.length > LARGEST ? Optional.empty()
+                    : Optional.of(XmlTree.afterDoctype(XmlText.decode(bytes).text()));
+        } catch (XmlFault malformed) {
+            return Optional.empty();
+        }
+    }
+
     /** Reads a file, never more of it than the limit. One that cannot be read is a finding like any other. */
     public static ClusterFile read(Path file) {
         try {

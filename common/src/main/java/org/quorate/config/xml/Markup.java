@@ -50,7 +50,7 @@ final class Markup {
             quote = c;
         } else if (c == '>') {
             char first = text.charAt(tag + 1);
-            depth += first == '/' ? -1 : first == '?' || text.charAt(offset - 1) == '/' ? 0 : 1;
+            depth += first == '/' ? -1 : first == '?' || first == '!' || text.charAt(offset - 1) == '/' ? 0 : 1;
             tag = -1;
         }
     }

@@ -19,8 +19,8 @@ final class PastedBlanks {
     }
 
     /**
-     * The file with spaces in their place wherever XML forbids them: in tags, and outside the root. A well-formed file
-     * stays as it is, so its digest is that of earlier releases.
+     * A file in UTF-8 with spaces in their place wherever XML forbids them: in tags, and outside the root. A
+     * well-formed file stays as it is.
      */
     static byte[] replaced(byte[] file) {
         if (!mayHaveAny(file)) {
@@ -39,9 +39,7 @@ final class PastedBlanks {
                 }
             }
         }
-        // In another encoding, the same bytes may be part of a name.
-        return done == 0 || !XmlText.mayBeUtf8(bytes) ? file
-                : repaired.append(bytes, done, bytes.length()).toString().getBytes(ISO_8859_1);
+        return done == 0 ? file : repaired.append(bytes, done, bytes.length()).toString().getBytes(ISO_8859_1);
     }
 
     /** Spares most files a copy. */

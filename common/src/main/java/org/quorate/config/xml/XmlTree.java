@@ -14,8 +14,8 @@ import org.codehaus.stax2.XMLInputFactory2;
 import org.codehaus.stax2.XMLStreamReader2;
 
 /**
- * Makes elements of a text, each with its place. Entities other than XML's own five are never looked up: a DOCTYPE is
- * refused before the parser sees it.
+ * Makes elements of a text, each with its place. Entities other than XML's own five are never looked up, and
+ * nothing that a DOCTYPE names is loaded.
  */
 final class XmlTree {
     private static final int LONGEST_COMPLAINT = 300;
@@ -49,11 +49,17 @@ final class XmlTree {
      * @throws XmlFault when there is no tree
      */
     static Element of(String text, Problems problems) throws XmlFault {
-        return new XmlTree(text, problems).read();
+        var tree = new XmlTree(text, problems);
+        tree.refuseDoctypeAndNothing();
+        return tree.read();
+    }
+
+    /** The root element of a text that may have a DOCTYPE, which the parser skips. */
+    static Element afterDoctype(String text) throws XmlFault {
+        return new XmlTree(text, new Problems()).read();
     }
 
     private Element read() throws XmlFault {
-        refuseDoctypeAndNothing();
         try {
             XMLStreamReader2 xml = (XMLStreamReader2) factory().createXMLStreamReader(new StringReader(text));
             try {
@@ -103,7 +109,7 @@ final class XmlTree {
             case XMLStreamConstants.ENTITY_REFERENCE ->
                     throw fault(xml, "xml-syntax", "not well-formed XML: entity " + xml.getLocalName()
                             + " is not declared", "write the character itself");
-            default -> {} // comments, processing instructions, blanks around the root
+            default -> {} // comments, processing instructions, a DOCTYPE, blanks around the root
         }
     }
 

@@ -83,7 +83,7 @@ public final class ArbiterKey {
         // The cluster's name may itself have an unusual space.
         var exact = parse(new String(bytes, UTF_8)).filter(one -> one.cluster.equals(cluster));
         var key = exact.or(() -> parse(text)).orElseThrow(() -> new IOException(file + (text.isBlank() ? " is empty"
-                : " is not one line of the form '" + FORMAT + " SECRET CLUSTER'") + remedy));
+                : " is not one line of the form '" + FORMAT + " SECRET CLUSTER' in UTF-8") + remedy));
         if (!key.cluster.equals(cluster)) {
             throw new IOException(file + " belongs to cluster " + key.cluster + ", not to " + cluster + remedy);
         }

@@ -43,6 +43,37 @@ class TypedInputTest {
         }
     }
 
+    /** Nodes compare the digest of these bytes, also with a node of another release. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # encoding | the file; ~ is a line end, _ a no-break space, ^ a byte order mark | repaired
+          UTF-8    | ^~_<?xml_version="1.0"?><c_a="_"/>_      | ^<?xml version="1.0"?>~ <c a="_"/>\\s
+          UTF-8    | <?xml_version="1.0"_encoding="GBK"?><c/> | <?xml version="1.0" encoding="GBK"?><c/>
+          GBK      | ~<?xml version="1.0" encoding="GBK"?><聽/> | <?xml version="1.0" encoding="GBK"?>~<聽/>
+          UTF-16LE | ^~<?xml version="1.0"?><c/>              | ^<?xml version="1.0"?>~<c/>
+        """)
+    void aRepairGivesTheSameBytesInEachRelease(Charset charset, String file, String repaired) {
+        assertThat(XmlDeclaration.movedToStart(spelled(file).getBytes(charset)))
+                .isEqualTo(spelled(repaired).getBytes(charset));
+    }
+
+    private static String spelled(String row) {
+        return row.replace('~', '\n').replace('_', '\u00A0').replace('^', '\uFEFF').translateEscapes();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"GBK", "gb2312", "CP936", "GB18030"})
+    void readsEachNameOfAChineseEncoding(String name) {
+        String text = "<?xml version='1.0' encoding='" + name + "'?><c name='数据库'/>";
+        var root = ClusterFile.parse(text.getBytes(Charset.forName(name))).root().orElseThrow();
+        assertThat(root.attribute("name")).contains("数据库");
+    }
+
+    @Test
+    void aSlipInTheDeclarationIsNamedToo() {
+        assertThat(parse("<?xml version=“1.0”?><c/>").problems().getFirst().what()).contains("typographic quote");
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         # second line of a file        | column | message

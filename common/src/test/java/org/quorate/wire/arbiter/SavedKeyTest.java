@@ -1,22 +1,32 @@
 package org.quorate.wire.arbiter;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SavedKeyTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsAKeyThatWentThroughWindowsAndAWebPage(String charset, @TempDir Path folder) throws IOException {
-        var key = ArbiterKey.generate("集群");
+    private final ArbiterKey key = ArbiterKey.generate("集群");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void readsAKeyThatWentThroughWindowsAndAWebPage() throws IOException {
         var file = Files.writeString(folder.resolve("key"),
-                "\uFEFF" + key.line().replace(' ', '\u00A0') + "\u200B\u3000\r\n", Charset.forName(charset));
+                "\uFEFF" + key.line().replace(' ', '\u00A0') + "\u200B\u3000\r\n");
         assertThat(ArbiterKey.read(file, "集群").line()).isEqualTo(key.line());
+    }
+
+    @Test
+    void asksForUtf8() throws IOException {
+        var file = Files.writeString(folder.resolve("key"), key.line(), UTF_16);
+        assertThatThrownBy(() -> ArbiterKey.read(file, "集群")).hasMessageStartingWith(file + " is not one line")
+                .hasMessageContaining("in UTF-8; copy it");
     }
 }

@@ -1,15 +1,11 @@
 package org.quorate.conga.config;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.Patch;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.quorate.config.edit.ClusterEdit;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
@@ -19,8 +15,6 @@ import org.quorate.conga.http.ApiException;
 
 /** The text of a cluster.conf, which need not be well-formed. */
 public record ConfigText(String text) {
-    private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"'](\\w[\\w.-]*)");
-
     public static ConfigText of(byte[] bytes) {
         try {
             return new ConfigText(XmlText.decode(bytes).text());
@@ -48,8 +42,7 @@ public record ConfigText(String text) {
 
     /** The file's bytes, in the encoding that it declares. */
     public byte[] bytes() {
-        var declared = ENCODING.matcher(text);
-        var charset = declared.lookingAt() ? Charset.forName(declared.group(1), UTF_8) : UTF_8;
+        var charset = XmlText.declaredIn(text);
         if (!charset.canEncode() || !charset.newEncoder().canEncode(text)) {
             throw ApiException.invalid("the text has characters that " + charset + " lacks; declare UTF-8");
         }

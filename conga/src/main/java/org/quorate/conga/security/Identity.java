@@ -120,7 +120,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         try {
             return certificates(read(file));
         } catch (CertificateException unusable) {
-            throw new IOException(file + " holds no certificate in PEM format; replace it", unusable);
+            throw new IOException(file + " holds no certificate in PEM format and UTF-8; replace it", unusable);
         }
     }
 
@@ -131,7 +131,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
                     .generateCertificate(new ByteArrayInputStream(block)));
         }
         if (chain.isEmpty()) {
-            throw new CertificateException("no certificate in PEM format");
+            throw new CertificateException("no certificate in PEM format and UTF-8");
         }
         return chain;
     }

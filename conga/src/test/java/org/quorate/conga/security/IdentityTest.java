@@ -1,25 +1,36 @@
 package org.quorate.conga.security;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class IdentityTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsAFileThatWasPastedAndSavedOnWindows(Charset charset, @TempDir Path folder) throws IOException {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void readsAFileThatWasPastedAndSavedOnWindows() throws IOException {
         var file = folder.resolve("host.pem");
         var clean = Identity.open(file, List.of("localhost"));
-        String pasted = "\uFEFF" + Files.readString(file).replace("\n", "\r\n").replace(' ', '\u00A0');
-        Files.writeString(file, pasted, charset);
+        Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n").replace(' ', '\u00A0'));
 
         assertThat(Identity.open(file, List.of())).isEqualTo(clean);
+    }
+
+    @Test
+    void asksForUtf8() throws IOException {
+        var file = folder.resolve("host.pem");
+        Identity.open(file, List.of());
+        Files.writeString(file, Files.readString(file), UTF_16);
+
+        assertThatThrownBy(() -> Identity.open(file, List.of()))
+                .hasMessageStartingWith(file + ": no certificate in PEM format and UTF-8; replace it");
     }
 }

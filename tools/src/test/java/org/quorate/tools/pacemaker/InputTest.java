@@ -106,6 +106,8 @@ class InputTest {
         assertThat(refusal(cib, "-", corosync.toString())).contains(corosync + ":2: not a corosync.conf: the section");
         Files.writeString(corosync, CIB);
         assertThat(refusal(cib, "-", corosync.toString())).contains(corosync + ":1: not a corosync.conf");
+        Files.writeString(corosync, "totem {\n  cluster_name: häfen\n}\n", Charset.forName("ISO-8859-1"));
+        assertThat(refusal(cib, "-", corosync.toString())).contains(corosync + ": it is not UTF-8; save it as UTF-8");
     }
 
     @ParameterizedTest

@@ -1,14 +1,13 @@
 package org.quorate.tools.pacemaker.cib;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.quorate.cli.SavedText;
 import org.quorate.config.xml.Location;
-import org.quorate.config.xml.XmlFault;
 import org.quorate.config.xml.XmlText;
 import org.quorate.tools.pacemaker.output.Origin;
 
@@ -37,9 +36,9 @@ public record Corosync(String kind, Values settings, Map<String, Integer> lines,
      * @throws Unreadable if it is neither kind of file
      */
     public static Corosync parse(byte[] bytes) {
-        String text = text(bytes);
-        return text.stripLeading().startsWith("<") && CLUSTER_ELEMENT.matcher(text).find() ? CmanSettings.parse(bytes)
-                : parse(text);
+        String xml = XmlText.readable(bytes);
+        return xml.stripLeading().startsWith("<") && CLUSTER_ELEMENT.matcher(xml).find() ? CmanSettings.parse(bytes)
+                : parse(text(bytes));
     }
 
     private static Corosync parse(String text) {
@@ -86,9 +85,9 @@ public record Corosync(String kind, Values settings, Map<String, Integer> lines,
 
     private static String text(byte[] bytes) {
         try {
-            return XmlText.decode(bytes).text();
-        } catch (XmlFault notUnicode) {
-            return new String(bytes, ISO_8859_1);
+            return SavedText.decode(bytes);
+        } catch (CharacterCodingException undecodable) {
+            throw new Unreadable(Origin.Input.COROSYNC, 0, "it is not UTF-8; save it as UTF-8");
         }
     }
 

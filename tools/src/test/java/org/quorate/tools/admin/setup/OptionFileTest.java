@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,14 +40,12 @@ class OptionFileTest {
         login=u lanplus=1        | login=u lanplus=1 | on a line of its own
         """)
     void readsALineAsItIsMeantOrWarns(String line, String option, String warning) throws IOException {
-        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String end : List.of("", "\n", "\r\n \r\n")) {
-                warnings.clear();
+        for (String end : List.of("", "\n", "\r\n \r\n")) {
+            warnings.clear();
 
-                assertThat(read("\uFEFF# a=b\r\n\n  ; c\n" + line + end, charset, false)).containsExactly(option);
-                assertThat(warnings).hasSize(warning == null ? 0 : 1)
-                        .allSatisfy(said -> assertThat(said).contains("options:4: ", warning).doesNotContain("s3c"));
-            }
+            assertThat(read("\uFEFF# a=b\r\n\n  ; c\n" + line + end, false)).containsExactly(option);
+            assertThat(warnings).hasSize(warning == null ? 0 : 1)
+                    .allSatisfy(said -> assertThat(said).contains("options:4: ", warning).doesNotContain("s3c"));
         }
     }
 
@@ -60,18 +57,17 @@ class OptionFileTest {
         password=s3c\tx  | the value has a tab
         """)
     void namesTheLineThatIsWrong(String line, String cause) {
-        assertThatThrownBy(() -> read("\n" + line, "UTF-8", false)).hasMessageContaining("options:2: " + cause)
+        assertThatThrownBy(() -> read("\n" + line, false)).hasMessageContaining("options:2: " + cause)
                 .hasMessageNotContaining("s3c");
     }
 
     @Test
     void takesTheValuesOfAProgramAsTheyAre() throws IOException {
-        assertThat(read("\n  power/password= 'a' # b \n", "UTF-8", true)).containsExactly("power/password= 'a' # b ");
+        assertThat(read("\n  power/password= 'a' # b \n", true)).containsExactly("power/password= 'a' # b ");
         assertThat(warnings).isEmpty();
     }
 
-    private List<String> read(String text, String charset, boolean verbatim) throws IOException {
-        return OptionFile.read(Files.writeString(folder.resolve("options"), text, Charset.forName(charset)), verbatim,
-                warnings::add);
+    private List<String> read(String text, boolean verbatim) throws IOException {
+        return OptionFile.read(Files.writeString(folder.resolve("options"), text), verbatim, warnings::add);
     }
 }
