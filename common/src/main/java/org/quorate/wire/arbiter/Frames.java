@@ -6,12 +6,17 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** The frames of one connection: each is a length and that many bytes, or a refusal. For one thread. */
 final class Frames {
+    private static final String HMAC = "HmacSHA256";
+    private static final int SEAL_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final InputStream in;
@@ -62,7 +67,20 @@ final class Frames {
 
     /** The frames that follow a greeting. */
     Sealed seal(ArbiterKey key, byte[] hello, byte[] challenge, boolean atArbiter) {
-        return new Sealed(Hmac.of(key.secret(), challenge, hello, hello.length), atArbiter);
+        return new Sealed(hmac(key.secret(), challenge, hello, hello.length), atArbiter);
+    }
+
+    /** The code of a prefix followed by the first bytes of a body. */
+    private static byte[] hmac(byte[] key, byte[] prefix, byte[] body, int length) {
+        try {
+            var mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(key, HMAC));
+            mac.update(prefix);
+            mac.update(body, 0, length);
+            return mac.doFinal();
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("this Java has no " + HMAC, missing);
+        }
     }
 
     /**
@@ -80,12 +98,12 @@ final class Frames {
         }
 
         void sendSealed(byte[] body) throws IOException {
-            send(ByteBuffer.allocate(body.length + Hmac.BYTES).put(body).put(nextSeal(body, body.length)).array());
+            send(ByteBuffer.allocate(body.length + SEAL_BYTES).put(body).put(nextSeal(body, body.length)).array());
         }
 
         ByteBuffer receiveSealed(int maxBytes) throws IOException {
-            var frame = receive(maxBytes + Hmac.BYTES, !atArbiter);
-            int length = Math.max(0, frame.length - Hmac.BYTES);
+            var frame = receive(maxBytes + SEAL_BYTES, !atArbiter);
+            int length = Math.max(0, frame.length - SEAL_BYTES);
             if (!MessageDigest.isEqual(nextSeal(frame, length), Arrays.copyOfRange(frame, length, frame.length))) {
                 throw new Refusal(Refusal.Reason.WRONG_SEAL, "it has another key, or the frame is changed or replayed");
             }
@@ -93,7 +111,7 @@ final class Frames {
         }
 
         private byte[] nextSeal(byte[] body, int length) {
-            return Hmac.of(key, ByteBuffer.allocate(Long.BYTES).putLong(position++).array(), body, length);
+            return hmac(key, ByteBuffer.allocate(Long.BYTES).putLong(position++).array(), body, length);
         }
     }
 }
