@@ -35,13 +35,14 @@ set -- quorate-common.jar
 for file in "$target"/lib/*.jar; do
     case ${file##*/} in
         quorate-common.jar | quorate-client.jar | picocli.jar | quorate-postgres.jar | postgresql.jar) ;;
+        jline-*) ;;
         *) set -- "$@" "${file##*/}" ;;
     esac
 done
 class_path "$@"
 jar --create --file quorate-dist.jar --manifest manifest
 class_path quorate-tools.jar quorate-common.jar jackson-core.jar jackson-dataformat-cbor.jar woodstox-core.jar \
-    stax2-api.jar slf4j-api.jar logback-classic.jar logback-core.jar java-diff-utils.jar
+    stax2-api.jar slf4j-api.jar logback-classic.jar logback-core.jar java-diff-utils.jar jline-terminal.jar
 jar --create --file quorate-commands.jar --manifest manifest
 
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib" ./*.jar

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jline.utils.WCWidth;
 import org.quorate.wording.Prose;
 
 /**
@@ -143,7 +144,7 @@ public record Display(int columns, boolean colour) {
         void split(String text) {
             for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
                 int letter = text.codePointAt(at);
-                int width = DisplayWidth.of(letter);
+                int width = WCWidth.wcwidth(letter);
                 if (letter == ' ') {
                     gap++;
                 } else {

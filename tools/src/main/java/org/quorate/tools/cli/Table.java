@@ -27,7 +27,7 @@ public final class Table {
         var widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
         for (var row : rows) {
             for (int column = 0; column < row.size(); column++) {
-                widths[column] = Math.max(widths[column], DisplayWidth.of(row.get(column)));
+                widths[column] = Math.max(widths[column], DisplayWidth.of(printable(row.get(column))));
             }
         }
         return rows.stream().flatMap(row -> lines(row, widths, display, paint).stream()).toList();

@@ -2,8 +2,10 @@ package org.quorate.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.wording.Prose;
@@ -46,5 +48,11 @@ class DisplayTest {
     @CsvSource({"web, 3", "订单, 4", "ｄｂ, 4", "데이터, 6", "e\u0301, 1", "🙂, 2"})
     void measuresColumnsNotCharacters(String text, int columns) {
         assertThat(DisplayWidth.of(text)).isEqualTo(columns);
+    }
+
+    @Test
+    void aControlCharacterInATableTakesTheColumnOfItsBlank() {
+        assertThat(Table.lines(List.of(List.of("a\t\033\nb", "c"), List.of("d", "e"))))
+                .containsExactly("a   b  c", "d      e");
     }
 }
