@@ -1,7 +1,6 @@
 package org.quorate.conga.ricci;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.conga.audit.AuditLog;
@@ -50,9 +49,8 @@ final class AgentApi implements Router.Endpoint {
         router.add("GET", V1 + "status", Access.READ,
                 call -> node.status().poll(call.parameter("tag"), call.parameter("patch").equals("true")));
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
-        router.action("GET", "/metrics", Access.READ, call -> call.send(200,
-                "text/plain; version=0.0.4; charset=utf-8",
-                Metrics.of(node.status().readPredicted(), node.status().links(), margins()).getBytes(UTF_8)));
+        router.action("GET", "/metrics", Access.READ, call -> call.send(200, PrometheusTextFormatWriter.CONTENT_TYPE,
+                Metrics.text(Metrics.of(node.status().readPredicted(), node.status().links(), margins()))));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);

@@ -1,11 +1,17 @@
 package org.quorate.conga.ricci;
 
-import java.math.BigDecimal;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
@@ -18,53 +24,59 @@ import org.quorate.health.Survey;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
 
-/** A node's status in the text format of Prometheus. */
+/** A node's status as gauges of Prometheus. */
 final class Metrics {
     /** Keeps the number of series the same however many services there are. */
     static final int MARGINS_OF_KIND = 32;
 
-    private final StringBuilder text = new StringBuilder();
+    private final MetricSnapshots.Builder snapshots = MetricSnapshots.builder();
 
     private Metrics() {}
 
-    static String of(NodeStatus status, List<CmanReply.Node> linked, Margins margins) {
+    /** The text format, in UTF-8. It leaves out a gauge that has no series. */
+    static byte[] text(MetricSnapshots gauges) throws IOException {
+        var out = new ByteArrayOutputStream();
+        PrometheusTextFormatWriter.create().write(out, gauges);
+        return out.toByteArray();
+    }
+
+    static MetricSnapshots of(NodeStatus status, List<CmanReply.Node> linked, Margins margins) {
         var out = new Metrics();
         out.gauge("member", "Whether this node is a member.", bit(status.member()));
         out.gauge("quorate", "Whether this node's partition is quorate.", bit(status.quorum().quorate()));
         out.gauge("votes", "Votes present.", status.quorum().votes());
         out.gauge("votes_needed", "Votes needed for quorum.", status.quorum().needed());
         out.gauge("config_version", "The active config_version.", status.configVersion());
-        Function<ClusterStatus.Node, String> node = one -> label("node", one.name());
+        Function<ClusterStatus.Node, Labels> node = one -> Labels.of("node", one.name());
         out.gauges("node_member", "Whether a node is a member.", status.nodes(), node,
                 one -> bit(one.member()));
         out.gauges("node_awaiting_fence", "Whether a node has failed and is not fenced yet.", status.nodes(), node,
                 one -> bit(one.lost()));
         out.links(linked);
-        Function<ClusterStatus.Service, String> service = one -> label("service", one.name());
         out.gauges("service_state", "A service's state and owner, as labels.", status.services(),
-                one -> String.join(",", service.apply(one), label("state", status.stateOf(one)),
-                        label("owner", one.owner())), _ -> 1);
-        out.gauges("service_restarts", "Restarts by recovery.", status.services(), service,
-                ClusterStatus.Service::restarts);
+                one -> Labels.of("service", one.name(), "state", status.stateOf(one), "owner", one.owner()), _ -> 1);
+        out.gauges("service_restarts", "Restarts by recovery.", status.services(),
+                one -> Labels.of("service", one.name()), ClusterStatus.Service::restarts);
         out.instances(status.instances());
         out.gauges("fence_tested_timestamp_seconds", "When the oldest of the latest tests of fence devices was made.",
-                Stream.of(status.evidence().fenceTestedMs()).filter(ms -> ms > 0).toList(), _ -> "", ms -> ms / 1000);
+                Stream.of(status.evidence().fenceTestedMs()).filter(ms -> ms > 0).toList(), _ -> Labels.EMPTY,
+                Metrics::seconds);
         out.gauges("proven_timestamp_seconds", "When a service last ran on a node, or a method or watchdog fenced it.",
-                status.evidence().proofs(), one -> String.join(",", label("kind", one.kind()),
-                        label("subject", one.subject()), label("node", one.node())), one -> one.atMs() / 1000);
+                status.evidence().proofs(),
+                one -> Labels.of("kind", one.kind(), "subject", one.subject(), "node", one.node()),
+                one -> seconds(one.atMs()));
         out.margins(margins.tightest(MARGINS_OF_KIND).all());
         out.health(Health.of(Survey.local(status.view())));
-        return out.text.toString();
+        return out.snapshots.build();
     }
 
     private void instances(List<ClusterStatus.Instance> all) {
-        Function<ClusterStatus.Instance, String> where =
-                one -> label("service", one.service()) + "," + label("node", one.node());
+        Function<ClusterStatus.Instance, Labels> where = one -> Labels.of("service", one.service(), "node", one.node());
         gauges("instance_state", "The state of a service's instance on a node, as a label.", all,
-                one -> where.apply(one) + "," + label("state", one.state()), _ -> 1);
+                one -> where.apply(one).add("state", one.state()), _ -> 1);
         gauges("instance_role", "The role of an instance in a service with a primary, as a label.",
                 all.stream().filter(ClusterStatus.Instance::hasRole).toList(),
-                one -> where.apply(one) + "," + label("role", one.role()), _ -> 1);
+                one -> where.apply(one).add("role", one.role()), _ -> 1);
         gauges("instance_score", "The promotion score of an instance.",
                 all.stream().filter(one -> !one.score().isEmpty()).toList(), where, one -> Long.parseLong(one.score()));
         gauges("instance_can_take_over", "Whether a replica could be promoted now.",
@@ -75,75 +87,63 @@ final class Metrics {
     }
 
     private void margins(List<Margin> all) {
-        Function<Margin, String> what = one -> String.join(",", label("kind", one.timed().kind().text()),
-                label("subject", one.timed().subject()), label("part", one.timed().part()),
-                label("action", one.timed().call()));
-        seconds("margin_longest_seconds", "The longest silence or call of the last 30 days that ended well.", all, what,
-                Margin::longestMillis);
-        seconds("margin_limit_seconds", "Its time limit, if it has one.",
-                all.stream().filter(one -> one.limit().millis() > 0).toList(), what, one -> one.limit().millis());
-        gauges("margin_longest_timestamp_seconds", "When it ended.", all, what, one -> one.longest().atMs() / 1000);
+        Function<Margin, Labels> what = one -> Labels.of("kind", one.timed().kind().text(),
+                "subject", one.timed().subject(), "part", one.timed().part(), "action", one.timed().call());
+        gauges("margin_longest_seconds", "The longest silence or call of the last 30 days that ended well.", all, what,
+                one -> seconds(one.longestMillis()));
+        gauges("margin_limit_seconds", "Its time limit, if it has one.",
+                all.stream().filter(one -> one.limit().millis() > 0).toList(), what,
+                one -> seconds(one.limit().millis()));
+        gauges("margin_longest_timestamp_seconds", "When it ended.", all, what, one -> seconds(one.longest().atMs()));
         gauges("margin_close_peaks", "The number of those days on which it came close to the limit.", all, what,
                 one -> one.closeDays().size());
     }
 
-    private <T> void seconds(String name, String help, List<T> all, Function<T, String> labels,
-            ToLongFunction<T> millis) {
-        head(name, help);
-        for (T one : all) {
-            text.append("quorate_" + name + "{" + labels.apply(one) + "} "
-                    + BigDecimal.valueOf(millis.applyAsLong(one), 3).toPlainString() + "\n");
-        }
-    }
-
     private void health(Health health) {
         gauges("health", "Whether this is the verdict, as this node sees the cluster.", List.of(Severity.values()),
-                one -> label("verdict", one.verdict()), one -> bit(one == health.worst()));
-        var counts = new TreeMap<String, Integer>();
-        health.problems().forEach(one -> counts.merge(String.join(",", label("kind", one.kind()),
-                label("severity", one.severity()), label("subject", one.subject())), 1, Integer::sum));
+                one -> Labels.of("verdict", one.verdict()), one -> bit(one == health.worst()));
+        var counts = new TreeMap<Labels, Integer>();
+        health.problems().forEach(one -> counts.merge(
+                Labels.of("kind", one.kind(), "severity", one.severity(), "subject", one.subject()), 1, Integer::sum));
         gauges("problems", "The problems of a kind that a node, a service or the cluster has.",
                 List.copyOf(counts.keySet()), labels -> labels, counts::get);
         gauges("problems_of_kind", "The number of problems of each kind, also if it is 0.",
                 List.of(ProblemKind.values()),
-                kind -> label("kind", kind.text()) + "," + label("severity", kind.severity().text()),
+                kind -> Labels.of("kind", kind.text(), "severity", kind.severity().text()),
                 kind -> health.problems().stream().filter(one -> one.kind().equals(kind.text()) && !one.accepted())
                         .count());
-        var ends = new TreeMap<String, Long>();
+        var ends = new TreeMap<Labels, Long>();
         health.problems().stream().filter(HealthProblem::accepted).forEach(one -> ends.merge(
-                label("kind", one.kind()) + "," + label("subject", one.subject()), one.acceptedUntilMs(), Math::min));
+                Labels.of("kind", one.kind(), "subject", one.subject()), one.acceptedUntilMs(), Math::min));
         gauges("accepted_until_timestamp_seconds", "When the acceptance of a present warning ends.",
-                List.copyOf(ends.keySet()), labels -> labels, labels -> ends.get(labels) / 1000);
+                List.copyOf(ends.keySet()), labels -> labels, labels -> seconds(ends.get(labels)));
     }
 
     private void links(List<CmanReply.Node> nodes) {
         var known = nodes.stream().flatMap(node -> node.links().stream().filter(link -> link.isUp() || link.isDown())
                 .map(link -> Map.entry(node.name(), link))).toList();
-        if (!known.isEmpty()) {
-            gauges("link_up", "Whether heartbeats pass both ways on link 1 or 2 to a member.", known,
-                    one -> label("node", one.getKey()) + "," + label("link", Integer.toString(one.getValue().number())),
-                    one -> bit(one.getValue().isUp()));
-        }
+        gauges("link_up", "Whether heartbeats pass both ways on link 1 or 2 to a member.", known,
+                one -> Labels.of("node", one.getKey(), "link", Integer.toString(one.getValue().number())),
+                one -> bit(one.getValue().isUp()));
     }
 
     private void gauge(String name, String help, int value) {
-        head(name, help).append("quorate_" + name + " " + value + "\n");
+        gauges(name, help, List.of(value), _ -> Labels.EMPTY, one -> one);
     }
 
-    private <T> void gauges(String name, String help, List<T> all, Function<T, String> labels,
-            ToLongFunction<T> value) {
-        head(name, help);
-        for (T one : all) {
-            text.append("quorate_" + name + "{" + labels.apply(one) + "} " + value.applyAsLong(one) + "\n");
-        }
+    private <T> void gauges(String name, String help, List<T> all, Function<T, Labels> labels,
+            ToDoubleFunction<T> value) {
+        // A second series with the same labels would fail the whole scrape.
+        var series = new TreeMap<Labels, Double>();
+        all.forEach(one -> series.putIfAbsent(labels.apply(one), value.applyAsDouble(one)));
+        var gauge = GaugeSnapshot.builder().name("quorate_" + name).help(help);
+        series.forEach((key, number) ->
+                gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(key).value(number).build()));
+        snapshots.metricSnapshot(gauge.build());
     }
 
-    private StringBuilder head(String name, String help) {
-        return text.append("# HELP quorate_" + name + " " + help + "\n# TYPE quorate_" + name + " gauge\n");
-    }
-
-    private static String label(String name, String value) {
-        return name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    private static double seconds(long millis) {
+        return millis / 1000.0;
     }
 
     private static int bit(boolean value) {

@@ -37,7 +37,8 @@ class AlertRulesTest {
 
     @Test
     void metricsAreWellFormed() throws Exception {
-        promtool(Metrics.of(NodeStatus.stopped(List.of()), List.of(), MetricsTest.margins(2)), "check", "metrics");
+        promtool(MetricsTest.text(NodeStatus.stopped(List.of()), List.of(), MetricsTest.margins(2)),
+                "check", "metrics");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.conga.ricci;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -34,46 +35,51 @@ class MetricsTest {
                 List.of(new Link(1, name, "", first, 0, ""), new Link(2, name + "-b", "", second, 0, "")));
     }
 
+    static String text(NodeStatus status, List<CmanReply.Node> linked, Margins margins) throws IOException {
+        return new String(Metrics.text(Metrics.of(status, linked, margins)), UTF_8);
+    }
+
     @Test
-    void showsInstancesAndTheJudgement() {
+    void showsInstancesAndTheJudgement() throws IOException {
         var status = new NodeStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0),
                 List.of(new ClusterStatus.Node("n1", 1, 1, "member", true, false, 1, 0, 0, List.of())), true, false,
                 List.of(), List.of(), List.of(new ClusterStatus.Instance("service:db", "n1", "failed", "", "")),
                 Evidence.NONE);
-        assertThat(Metrics.of(status, List.of(), Margins.NONE).lines()).contains(
-                "quorate_instance_state{service=\"service:db\",node=\"n1\",state=\"failed\"} 1",
-                "quorate_health{verdict=\"warning\"} 1", "quorate_health{verdict=\"well\"} 0",
-                "quorate_problems{kind=\"instance-failed\",severity=\"warning\",subject=\"service:db\"} 1");
+        assertThat(text(status, List.of(), Margins.NONE).lines()).contains(
+                "quorate_instance_state{node=\"n1\",service=\"service:db\",state=\"failed\"} 1.0",
+                "quorate_health{verdict=\"warning\"} 1.0", "quorate_health{verdict=\"well\"} 0.0",
+                "quorate_problems{kind=\"instance-failed\",severity=\"warning\",subject=\"service:db\"} 1.0");
     }
 
     @Test
-    void showsReplicasAndAcceptedWarnings() {
+    void showsReplicasAndAcceptedWarnings() throws IOException {
         var status = new NodeStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0), List.of(), true, true,
                 List.of(), List.of(), List.of(new ClusterStatus.Instance("db", "n1", "replica", "-1", "", "replica",
                         false, 5_000_000_000L)),
                 new Evidence(List.of(), Map.of(), List.of(), List.of(),
                         List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of(), List.of()));
-        assertThat(Metrics.of(status, List.of(), Margins.NONE).lines()).contains(
-                "quorate_instance_role{service=\"db\",node=\"n1\",role=\"replica\"} 1",
-                "quorate_instance_score{service=\"db\",node=\"n1\"} -1",
-                "quorate_instance_can_take_over{service=\"db\",node=\"n1\"} 0",
-                "quorate_instance_lag_bytes{service=\"db\",node=\"n1\"} 5000000000",
-                "quorate_fence_tested_timestamp_seconds{} 7", "quorate_health{verdict=\"well\"} 1",
-                "quorate_problems_of_kind{kind=\"locked\",severity=\"warning\"} 0",
-                "quorate_accepted_until_timestamp_seconds{kind=\"locked\",subject=\"\"} 9");
+        assertThat(text(status, List.of(), Margins.NONE).lines()).contains(
+                "quorate_instance_role{node=\"n1\",role=\"replica\",service=\"db\"} 1.0",
+                "quorate_instance_score{node=\"n1\",service=\"db\"} -1.0",
+                "quorate_instance_can_take_over{node=\"n1\",service=\"db\"} 0.0",
+                "quorate_instance_lag_bytes{node=\"n1\",service=\"db\"} 5.0E9",
+                "quorate_fence_tested_timestamp_seconds 7.0", "quorate_health{verdict=\"well\"} 1.0",
+                "quorate_problems_of_kind{kind=\"locked\",severity=\"warning\"} 0.0",
+                "quorate_accepted_until_timestamp_seconds{kind=\"locked\",subject=\"\"} 9.0");
     }
 
     @Test
-    void countsEveryKindOfProblem() {
-        assertThat(Metrics.of(STATUS, List.of(), Margins.NONE).lines()
+    void countsEveryKindOfProblem() throws IOException {
+        assertThat(text(STATUS, List.of(), Margins.NONE).lines()
                 .filter(line -> line.startsWith("quorate_problems_of_kind{")))
-                .hasSameSizeAs(ProblemKind.values()).filteredOn(line -> !line.endsWith(" 0"))
-                .containsExactly("quorate_problems_of_kind{kind=\"no-member\",severity=\"unknown\"} 1");
+                .hasSameSizeAs(ProblemKind.values()).filteredOn(line -> !line.endsWith(" 0.0"))
+                .containsExactly("quorate_problems_of_kind{kind=\"no-member\",severity=\"unknown\"} 1.0");
     }
 
     @Test
     void guideAndAlertRulesNameTheseMetrics() throws IOException {
-        var names = names(Metrics.of(STATUS, List.of(node("n2", Link.UP, Link.UP)), Margins.NONE));
+        var names = Metrics.of(STATUS, List.of(), Margins.NONE).stream().map(one -> one.getMetadata().getName())
+                .collect(Collectors.toSet());
         assertThat(names(Files.readString(Path.of("../docs/metrics.md")))).isEqualTo(names);
         assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
         assertThat(names(Files.readString(Path.of("../docs/grafana.json")))).isSubsetOf(names);
@@ -85,14 +91,14 @@ class MetricsTest {
     }
 
     @Test
-    void hasAGaugeForEachLinkWhoseStateIsKnown() {
-        String text = Metrics.of(STATUS, List.of(node("n2", Link.DOWN, Link.UP), node("n3", Link.UP, Link.UNUSED),
+    void hasAGaugeForEachLinkWhoseStateIsKnown() throws IOException {
+        String text = text(STATUS, List.of(node("n2", Link.DOWN, Link.UP), node("n3", Link.UP, Link.UNUSED),
                 node("n4", Link.UNKNOWN, Link.UNKNOWN)), Margins.NONE);
 
         assertThat(text.lines().filter(line -> line.startsWith("quorate_link_up"))).containsExactly(
-                "quorate_link_up{node=\"n2\",link=\"1\"} 0", "quorate_link_up{node=\"n2\",link=\"2\"} 1",
-                "quorate_link_up{node=\"n3\",link=\"1\"} 1");
-        assertThat(Metrics.of(STATUS, List.of(node("n2", "", "").withLinks(List.of())), Margins.NONE))
+                "quorate_link_up{link=\"1\",node=\"n2\"} 0.0", "quorate_link_up{link=\"1\",node=\"n3\"} 1.0",
+                "quorate_link_up{link=\"2\",node=\"n2\"} 1.0");
+        assertThat(text(STATUS, List.of(node("n2", "", "").withLinks(List.of())), Margins.NONE))
                 .doesNotContain("link_up");
     }
 
@@ -106,15 +112,15 @@ class MetricsTest {
     }
 
     @Test
-    void hasTheTightestMarginsOfEachKind() {
-        var lines = Metrics.of(STATUS, List.of(), margins(1000)).lines()
+    void hasTheTightestMarginsOfEachKind() throws IOException {
+        var lines = text(STATUS, List.of(), margins(1000)).lines()
                 .filter(line -> line.startsWith("quorate_margin_")).toList();
-        String silence = "{kind=\"silence\",subject=\"n2\",part=\"\",action=\"\"} ";
+        String silence = "{action=\"\",kind=\"silence\",part=\"\",subject=\"n2\"} ";
 
-        assertThat(lines).hasSize(4 * (1 + 32)).contains("quorate_margin_longest_seconds" + silence + "8.250",
-                "quorate_margin_limit_seconds" + silence + "10.000", "quorate_margin_close_peaks" + silence + "1",
-                "quorate_margin_longest_timestamp_seconds" + silence + "7",
-                "quorate_margin_longest_seconds{kind=\"agent\",subject=\"service:s969\",part=\"fs:a\\\"b\","
-                        + "action=\"status:10\"} 0.969");
+        assertThat(lines).hasSize(4 * (1 + 32)).contains("quorate_margin_longest_seconds" + silence + "8.25",
+                "quorate_margin_limit_seconds" + silence + "10.0", "quorate_margin_close_peaks" + silence + "1.0",
+                "quorate_margin_longest_timestamp_seconds" + silence + "7.0",
+                "quorate_margin_longest_seconds{action=\"status:10\",kind=\"agent\",part=\"fs:a\\\"b\","
+                        + "subject=\"service:s969\"} 0.969");
     }
 }

@@ -48,7 +48,8 @@ class CcsHostsTest {
             machines.sh(one, "ccs --addservice web --sync --activate");
             machines.await("the service in the metrics", () -> machines.sh(one,
                     "curl -sSk --cert ~/.ccs/identity.pem https://amcluster2:11111/metrics")
-                    .contains("quorate_service_state{service=\"service:web\",state=\"started\""));
+                    .lines().anyMatch(line -> line.startsWith("quorate_service_state{")
+                            && line.contains("service=\"service:web\",state=\"started\"")));
             assertThat(machines.sh(one, "curl -sSk --cert ~/.ccs/identity.pem -d '{\"node\":\"amcluster1\"}'"
                     + " https://amcluster2:11111/agent/v1/confirm-off")).as("a member is not off").contains("conflict");
             machines.sh(one, SEND_TO_CLUSTER);

@@ -91,12 +91,12 @@ class MarginsTest extends OneCluster {
                 curl -sSk --noproxy '*' --retry 30 --retry-delay 1 --retry-connrefused --cert certificate --key key \
                     https://127.0.0.1:11111/metrics
                 /etc/init.d/ricci stop""").replace("\"", ""))
-                .containsPattern("longest_seconds\\{kind=silence,subject=node2,part=,action=} 1[0-3]\\.")
-                .containsPattern("longest_seconds\\{kind=silence,subject=node1,part=,action=} [1-5]\\.")
-                .contains("limit_seconds{kind=silence,subject=node2,part=,action=} 14.000",
-                        "limit_seconds{kind=agent,subject=service:shop,part=script:job,action=start} 1800.000",
-                        "limit_seconds{kind=fence,subject=node1,part=switch,action=status} 60.000",
-                        "limit_seconds{kind=disk,subject=node1,");
+                .containsPattern("longest_seconds\\{action=,kind=silence,part=,subject=node2} 1[0-3]\\.")
+                .containsPattern("longest_seconds\\{action=,kind=silence,part=,subject=node1} [1-5]\\.")
+                .contains("limit_seconds{action=,kind=silence,part=,subject=node2} 14.0\n",
+                        "limit_seconds{action=start,kind=agent,part=script:job,subject=service:shop} 1800.0\n",
+                        "limit_seconds{action=status,kind=fence,part=switch,subject=node1} 60.0\n")
+                .containsPattern("limit_seconds\\{action=[^,]*,kind=disk,part=[^,]*,subject=node1}");
         assertThat(exits(4, "quorate config set totem token=10000"))
                 .containsPattern("node2 was silent for [\\d.]+ s on .*, and its limit would be 10 s");
         follow(report, "quorate config set totem token=\\d+");

@@ -129,8 +129,8 @@ class OverrideTest {
                 /etc/init.d/ricci start""").text();
         String metrics = trio.at(1, "curl", "-sSk", "--retry", "30", "--retry-delay", "1", "--retry-connrefused",
                 "--cert", "/tmp/certificate", "--key", "/tmp/key", "https://amcluster1:11111/metrics").text();
-        assertThat(metrics.lines()).contains("quorate_health{verdict=\"critical\"} 1",
-                "quorate_problems_of_kind{kind=\"override-runs-twice\",severity=\"critical\"} 1");
+        assertThat(metrics.lines()).contains("quorate_health{verdict=\"critical\"} 1.0",
+                "quorate_problems_of_kind{kind=\"override-runs-twice\",severity=\"critical\"} 1.0");
     }
 
     private String check(int node) {
