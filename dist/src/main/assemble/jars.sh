@@ -35,7 +35,7 @@ set -- quorate-common.jar
 for file in "$target"/lib/*.jar; do
     case ${file##*/} in
         quorate-common.jar | quorate-client.jar | picocli.jar | quorate-postgres.jar | postgresql.jar) ;;
-        jline-*) ;;
+        angus-* | jakarta.* | jline-*) ;;
         *) set -- "$@" "${file##*/}" ;;
     esac
 done

@@ -70,16 +70,18 @@ public final class Notifier implements Closeable {
 
     private void tell(Recipient recipient, Map<String, String> variables) {
         recipient.program().ifPresent(program -> run(List.of(program), variables, "", recipient.limit()));
-        recipient.mail().ifPresent(mail -> {
-            var sendmail = programs.sendmail().map(Path::toString);
-            if (sendmail.isPresent()) {
-                // By -t the addresses are text as well, and no option.
-                run(List.of(sendmail.get(), "-i", "-t"), Map.of(), EventMail.of(mail, variables), recipient.limit());
-            } else {
-                LOG.warn("cannot send mail to {}: {} does not exist; install a mail transfer agent, or use the program"
-                        + " attribute of <notify>: {}", mail, NotifyPrograms.SENDMAIL, variables.get("event_text"));
-            }
-        });
+        recipient.mail().ifPresent(to -> mail(to, variables, recipient.limit()));
+    }
+
+    private void mail(String to, Map<String, String> variables, Duration limit) {
+        try {
+            var sendmail = programs.sendmail().orElseThrow(() -> new IOException(NotifyPrograms.SENDMAIL
+                    + " does not exist; install a mail transfer agent, or use the program attribute of <notify>"));
+            // By -t the addresses are text as well, and no option.
+            run(List.of(sendmail.toString(), "-i", "-t"), Map.of(), EventMail.of(to, variables), limit);
+        } catch (IOException failed) {
+            LOG.warn("cannot send mail to {}: {}: {}", to, failed.getMessage(), variables.get("event_text"));
+        }
     }
 
     private static void run(List<String> words, Map<String, String> variables, String input, Duration limit) {

@@ -3,13 +3,12 @@ package org.quorate.rgmanager.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,17 +96,20 @@ class NotifierTest {
         program("usr/sbin/sendmail", "echo \"$@\" > ROOT/options; cat > ROOT/part; mv ROOT/part ROOT/mail");
         var local = new Notifier(root);
         local.tell(notice(new Recipient(new Subject.Any(), Optional.empty(),
-                Optional.of("root\nBcc:all, -oQ/tmp ops@example.org"), Duration.ofSeconds(20)),
+                Optional.of("root\nBcc:all, -oQ/tmp ops@example.org \u010Aem@example.org"), Duration.ofSeconds(20)),
                 "dienst:süß\nBcc: everybody@example.org"));
         await().atMost(SOON).until(() -> Files.exists(root.resolve("mail")));
         local.close();
         assertThat(content("options")).isEqualTo("-i -t\n");
         var headers = content("mail").substring(0, content("mail").indexOf("\n\n")).lines().toList();
-        assertThat(headers).startsWith("To: root, Bcc:all, -oQ/tmp, ops@example.org");
+        assertThat(headers).contains("To: root, Bcc:all, -oQ/tmp, ops@example.org, \u010Aem@example.org",
+                "Auto-Submitted: auto-generated");
         assertThat(headers).noneMatch(header -> header.startsWith("Bcc"));
-        String subject = headers.get(1).replaceAll("Subject: =\\?UTF-8\\?B\\?(.*)\\?=", "$1");
-        assertThat(new String(Base64.getDecoder().decode(subject), StandardCharsets.UTF_8))
-                .startsWith("shop: dienst:süß");
-        assertThat(content("mail")).contains("\nservice_name=service:web\n").doesNotContain("EVENT_NODE");
+        try (var in = Files.newInputStream(root.resolve("mail"))) {
+            var mail = new MimeMessage(null, in);
+            assertThat(mail.getSubject()).startsWith("shop: dienst:süß");
+            assertThat((String) mail.getContent()).startsWith("dienst:süß");
+        }
+        assertThat(content("mail")).contains("\nservice_name=service:web\n").doesNotContain("EVENT_NODE", "\r");
     }
 }
