@@ -41,7 +41,9 @@ final class EventMail {
             var mail = empty();
             mail.setHeader("To", Stream.of(plain(to).split("[ ,;]+")).filter(address -> !address.isEmpty())
                     .collect(Collectors.joining(", ")));
-            mail.setSubject(plain(variables.getOrDefault("cluster_name", "")) + ": " + line, UTF_8.name());
+            // The library leaves ASCII as it is, and a reader would decode what looks like an encoded word.
+            mail.setSubject((plain(variables.getOrDefault("cluster_name", "")) + ": " + line).replace("=?", "= ?"),
+                    UTF_8.name());
             mail.setText(text.toString(), UTF_8.name());
             mail.setHeader("Auto-Submitted", "auto-generated");
             mail.setHeader("Content-Transfer-Encoding", "8bit");

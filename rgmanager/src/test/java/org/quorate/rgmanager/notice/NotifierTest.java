@@ -1,9 +1,11 @@
 package org.quorate.rgmanager.notice;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,5 +113,13 @@ class NotifierTest {
             assertThat((String) mail.getContent()).startsWith("dienst:süß");
         }
         assertThat(content("mail")).contains("\nservice_name=service:web\n").doesNotContain("EVENT_NODE", "\r");
+    }
+
+    @Test
+    void aNameThatLooksEncodedIsNotDecodedInTheSubject() throws Exception {
+        String mail = EventMail.of("root", Map.of("cluster_name", "shop", "event_text", "=?UTF-8?Q?all_is_well?="));
+
+        assertThat(new MimeMessage(null, new ByteArrayInputStream(mail.getBytes(UTF_8))).getSubject())
+                .isEqualTo("shop: = ?UTF-8?Q?all_is_well?=");
     }
 }
