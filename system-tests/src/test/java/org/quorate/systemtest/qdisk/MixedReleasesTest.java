@@ -132,8 +132,10 @@ class MixedReleasesTest {
         assertThat(cluster.starts()).hasSize(1);
         assertThat(cluster.fenced()).isEmpty();
 
-        // As the message says: one release at a time.
-        DiskCluster.shutDown(network.a());
+        // As the message says: one release at a time. The stop warns that quorum ends.
+        for (var script : List.of("rgmanager", "cman")) {
+            assertThat(DiskCluster.service(network.a(), script, "stop").status()).isZero();
+        }
         DiskCluster.use(network.a(), Releases.tree(Releases.LAST));
         cluster.boot(List.of(network.a()));
         cluster.boot(List.of(upgraded));
