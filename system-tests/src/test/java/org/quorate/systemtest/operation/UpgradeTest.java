@@ -111,7 +111,7 @@ class UpgradeTest {
             machines.install(before, machine);
             machines.deliver(Packages.BUILT, machine);
             // The tree stands in for its packages, so dpkg would ask about these files.
-            machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci");
+            machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci /etc/needrestart/conf.d/quorate.conf");
             // Nor would it remove the pages that have moved, as it does those of a package.
             machines.sh(machine, "rm -rf /usr/share/doc/quorate");
             machines.sh(machine, Packages.UNPACK_JAVA + " && echo STARTUP_CACHES=no >> /etc/sysconfig/cluster");
@@ -143,7 +143,8 @@ class UpgradeTest {
         for (Page.Command command : commands) {
             machines.sh(machine, command.line());
         }
-        assertThat(machines.sh(machine, data)).isEqualTo(before);
+        assertThat(machines.sh(machine, data).lines().filter(line -> !line.endsWith("/boot-guard")))
+                .as("ccsd writes that list anew").isEqualTo(before.lines().toList());
         assertThat(machines.sh(machine, "dpkg --verify quorate").lines()).singleElement().asString()
                 .endsWith("/etc/sysconfig/cluster");
         // Fails for a file of the tree that no package owns.

@@ -196,6 +196,8 @@ class MixedReleasesTest {
             var lostQuorum = inquorateEpochs(upgraded);
             int starts = cluster.starts().size();
             long epochs = epochs(forgotten);
+            // The start of the upgraded nodes may have fenced the absent one.
+            int fencings = cluster.fenced().size();
             // That release's script may go on waiting for a cmand that has ended.
             forgotten.run("sh", "-c", forgotten.root() + "/etc/init.d/cman start > /dev/null 2>&1 &").well();
             String why = "release " + release + " is too old for this cluster; upgrade 10.77.0.3";
@@ -209,7 +211,7 @@ class MixedReleasesTest {
             }
             assertThat(inquorateEpochs(upgraded)).isEqualTo(lostQuorum);
             assertThat(cluster.starts()).hasSize(starts);
-            assertThat(cluster.fenced()).isEmpty();
+            assertThat(cluster.fenced()).hasSize(fencings);
         }
     }
 
