@@ -14,7 +14,7 @@ before_install() {
 set_tree_aside() {
     mkdir -p $saved
     for file in init.d/ccsd init.d/cman init.d/fenced init.d/qdiskd init.d/rgmanager init.d/quorate-functions \
-        logrotate.d/cluster sysconfig/cluster; do
+        logrotate.d/cluster needrestart/conf.d/quorate.conf sysconfig/cluster; do
         [ -e /etc/$file ] || continue
         cp -p --parents /etc/$file $saved
         rm /etc/$file

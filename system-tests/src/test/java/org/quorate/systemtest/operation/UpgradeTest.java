@@ -111,7 +111,7 @@ class UpgradeTest {
             machines.install(before, machine);
             machines.deliver(Packages.BUILT, machine);
             // The tree stands in for its packages, so dpkg would ask about these files.
-            machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci /etc/needrestart/conf.d/quorate.conf");
+            machines.sh(machine, "rm -f /etc/init.d/luci /etc/init.d/ricci");
             // Nor would it remove the pages that have moved, as it does those of a package.
             machines.sh(machine, "rm -rf /usr/share/doc/quorate");
             machines.sh(machine, Packages.UNPACK_JAVA + " && echo STARTUP_CACHES=no >> /etc/sysconfig/cluster");
