@@ -16,24 +16,33 @@
   </licenses>
 
   <modules>
+    <module>testing/support</module>
     <module>client</module>
-    <module>common</module>
+    <module>common/config</module>
+    <module>common/runtime</module>
+    <module>common/checks</module>
+    <module>common/status</module>
+    <module>testing/fakes</module>
     <!-- The tests of these two take longest, so a parallel build starts them first. -->
     <module>rgmanager</module>
     <module>fenced</module>
     <module>ccsd</module>
     <module>cman</module>
-    <module>arbiter</module>
+    <module>qdisk/arbiter</module>
     <module>qdisk</module>
     <module>dlm</module>
-    <module>postgres</module>
-    <module>tools</module>
+    <module>agents/scripts</module>
+    <module>agents/postgres</module>
+    <module>tools/shared</module>
+    <module>tools/import</module>
+    <module>tools/rhcs</module>
+    <module>tools/quorate</module>
     <module>conga</module>
-    <module>simulation</module>
+    <module>testing/simulation</module>
     <module>demo</module>
     <module>dist</module>
-    <module>packaging</module>
-    <module>system-tests</module>
+    <module>dist/packaging</module>
+    <module>testing/system</module>
     <module>benchmarks</module>
   </modules>
 
@@ -295,7 +304,8 @@
             <executable>${java.home}/bin/javac</executable>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all</arg>
+              <!-- A module that has only tests has no folder of classes, which the class path names all the same. -->
+              <arg>-Xlint:all,-path</arg>
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
               <!-- Each invokedynamic concatenation generates classes when it first runs, which slows every start. -->
@@ -342,6 +352,7 @@
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
+              <quorate.source>${quorate.root}</quorate.source>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -4,11 +4,12 @@
 # Paths that some parts do not read.
 UNUSED_BY_TESTS='.github benchmarks/src'
 # shellcheck disable=SC2034
-UNUSED_BY_NODES="$UNUSED_BY_TESTS simulation/src model $(printf '%s/src/test ' \
-    client common ccsd cman fenced arbiter qdisk dlm postgres rgmanager tools conga demo dist packaging)"
+UNUSED_BY_NODES="$UNUSED_BY_TESTS testing/simulation/src testing/model $(printf '%s/src/test ' \
+    client common/{config,runtime,checks,status} ccsd cman fenced qdisk qdisk/arbiter dlm agents/{scripts,postgres} rgmanager \
+    tools/{shared,import,rhcs,quorate} conga demo dist dist/packaging)"
 # shellcheck disable=SC2034
-UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools/src conga/src conga/web demo/src dist/src packaging/src \
-    system-tests/src"
+UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools conga/src conga/web demo/src dist/src dist/packaging/src \
+    testing/system/src"
 
 # Under nohup and in the background signals are ignored, and the tests that send them would be skipped.
 with_signals() { ${priority:-} env --default-signal=HUP,INT,QUIT "$@"; }
@@ -30,7 +31,8 @@ package() { maven verify -Pafter-test -DskipTests; }
 
 # verdict ARGUMENT...: see Verdict.java.
 verdict() {
-    "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp system-tests/target/test-classes org.quorate.systemtest.ci.Verdict "$@"
+    "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp testing/system/target/test-classes \
+        org.quorate.systemtest.ci.Verdict "$@"
 }
 
 # reported COMMAND...: runs Maven's tests with all their seeds. Their reports get the name of the part, and the verdict
@@ -40,7 +42,7 @@ reported() { "$@" -Dquorate.sample=false -Dmaven.test.failure.ignore=true -Dsure
 # judge PART COMMAND...: runs tests, and fails if the command or the verdict on their reports does.
 judge() {
     local status=0 report=$tier.$1
-    rm -f ./*/target/surefire-reports/*-"$report"[.-]*
+    rm -f ./{*,*/*}/target/surefire-reports/*-"$report"[.-]*
     : > "$output/$1.began"
     "${@:2}" || status=1
     verdict . "$report" || status=1
@@ -54,7 +56,7 @@ keep_logs() {
     local kept
     mkdir -p target/ci/failures
     kept=$(mktemp -d "target/ci/failures/$tier-$1-$(date +%Y%m%dT%H%M%S)-XXX")
-    find "$output/$1.log" ./*/target/surefire-reports ./system-tests/target \
+    find "$output/$1.log" ./{*,*/*}/target/surefire-reports ./testing/system/target \
         -type d \( -name '*-root' -o -name '*-root.new' -o -name 'vm-image*' -o -name control-groups \) -prune -o \
         -type f -size -100M -newer "$output/$1.began" -exec cp -p --parents -t "$kept" {} + 2> /dev/null || :
     echo "$tier: the logs of this failure are kept in $kept"

@@ -36,7 +36,7 @@ prepare() {
     }
     # The linter and the browser tests need these packages, and the Node.js that package.json names.
     (cd conga/web && npm ci --engine-strict --ignore-scripts --no-audit --no-fund)
-    rm -f system-tests/target/violations
+    rm -f testing/system/target/violations
 }
 
 # Also for the recipes, the guides, virtual machines and replicated services. PAF is only unpacked: its package would
@@ -61,6 +61,6 @@ prepare_nightly() {
 # the tests try again and say why.
 prepare_debian_machines() {
     for root; do
-        nice sh "system-tests/src/test/site/$root.sh" "$PWD/system-tests/target/$root" > /dev/null 2>&1 &
+        nice sh "testing/system/src/test/site/$root.sh" "$PWD/testing/system/target/$root" > /dev/null 2>&1 &
     done
 }

@@ -1,6 +1,11 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # The tests of each part. Sourced after parts.sh.
 
+# The folders with the sources of tests. Modules lie at the top, or one level below it.
+shopt -s nullglob
+test_folders=(*/src/test/java */*/src/test/java)
+shopt -u nullglob
+
 # The end of a tag expression that leaves out the tags that earlier parts have taken.
 not_taken=
 # By part: its tag in .ci/run, the JUnit tag expression of its tests, and its share of their cases, such as 1/2.
@@ -18,13 +23,13 @@ sources_of() {
     local module
     [ -n "${tag_of[$1]:-}" ] || { "sources_of_$1"; return; }
     # Only the modules that use the tag, since each search starts a JVM.
-    for module in $(tests_with "@Tag(\"${tag_of[$1]}\")" | cut -d / -f 1 | uniq); do
+    for module in $(tests_with "@Tag(\"${tag_of[$1]}\")" | sed 's,/src/test/java/.*,,' | uniq); do
         find "$module/src/test/java" -name '*Test.java'
     done
 }
 
 # tests_with TEXT: the sources of tests that contain it.
-tests_with() { grep -rlF --include='*.java' -e "$1" -- */src/test/java || :; }
+tests_with() { grep -rlF --include='*.java' -e "$1" -- "${test_folders[@]}" || :; }
 
 # print_tests PART...: a line for each part with tests, which has its name, tag expression and sources between colons.
 print_tests() {

@@ -57,7 +57,7 @@ users_of() {
         grep -slwF -e "${class%.java}" -- "${source%/*}"/*.java || :
     done <<< "$1"
     grep -rlwF --include='*.java' -e "$(sed 's,.*/src/test/java/,,; s,\.java$,,; y,/,.,' <<< "$1")" \
-        -- */src/test/java || :
+        -- "${test_folders[@]}" || :
 }
 
 # print_affected FILE...: a line for each file, with its parts after a colon. Paths begin at the root of the source tree.

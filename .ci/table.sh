@@ -96,7 +96,7 @@ print_parts_of_class() {
 classes_running() {
     local heir
     if [[ $1 != *Cases ]]; then
-        find ./*/src/test/java -name '*Test.java' -printf '/%f\n' | grep -xF -e "/$1.java" || :
+        find "${test_folders[@]}" -name '*Test.java' -printf '/%f\n' | grep -xF -e "/$1.java" || :
         return
     fi
     for heir in $(heirs_of "$1"); do
@@ -105,7 +105,7 @@ classes_running() {
 }
 
 heirs_of() {
-    grep -rlzE --include='*Test.java' -e "class \w+[^{;]*(extends|implements)[^{;]*\b$1\b" ./*/src/test/java |
+    grep -rlzE --include='*Test.java' -e "class \w+[^{;]*(extends|implements)[^{;]*\b$1\b" "${test_folders[@]}" |
         sed 's|.*/||; s/\.java$//'
 }
 

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>quorate-client</artifactId>
   <name>Quorate client</name>
-  <description>Java clients of the lock manager and the other daemons</description>
+  <description>The Java client of the lock manager</description>
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -25,6 +25,12 @@
           <artifactId>jackson-databind</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
   <build>

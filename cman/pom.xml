@@ -17,12 +17,24 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-checks</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-common-status</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-status</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -53,23 +53,15 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <!-- A class path of its own: no other program opens Jetty's jars. -->
-              <addClasspath>true</addClasspath>
-              <classpathLayoutType>custom</classpathLayoutType>
-              <customClasspathLayout>${artifact.artifactId}.${artifact.extension}</customClasspathLayout>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-tools</artifactId>
+      <artifactId>quorate-tools-quorate</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -74,19 +74,15 @@
       <artifactId>commonmark</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Conga's manifest names its libraries as they lie in the installed tree, not in the build. -->
-            <arg>-Xlint:-path</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -33,6 +33,12 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-aarch_64</classifier>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

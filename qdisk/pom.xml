@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -25,6 +25,12 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

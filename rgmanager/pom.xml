@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>quorate-common</artifactId>
+      <artifactId>quorate-common-status</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -26,6 +26,18 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-fakes</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate-test-support</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -58,4 +58,5 @@ jobs:
           path: |
             target/ci
             */target/surefire-reports
-            simulation/target/coverage
+            */*/target/surefire-reports
+            testing/simulation/target/coverage

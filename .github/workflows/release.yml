@@ -1,5 +1,5 @@
 # Publishes the manual and the package repositories of the latest release as one site. The repositories were signed by
-# packaging/release, so this workflow has no key.
+# dist/packaging/release, so this workflow has no key.
 name: Release
 
 on:

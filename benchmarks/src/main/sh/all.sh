@@ -68,7 +68,7 @@ part_size() { sizes "$tree" | tee "$out/$part/said"; }
 
 part_release() {
     local former copy=$out/tree-${RELEASE:-b9f518ce}
-    former=$(sh "$source/system-tests/src/test/site/former.sh" "$source" "${RELEASE:-b9f518ce}")
+    former=$(sh "$source/testing/system/src/test/site/former.sh" "$source" "${RELEASE:-b9f518ce}")
     # That tree has no start-up caches, which save both time and memory.
     if [ ! -d "$copy/usr/lib/quorate/aot" ]; then
         rm -rf "$copy"

@@ -152,7 +152,7 @@ start_all() {
 
 # The boards of the system tests, one for each slot. They run until their input ends, which is with the site.
 start_boards() {
-    local path=$source/system-tests/target/test-classes:$source/demo/target/classes:$tree/usr/lib/quorate/* tries
+    local path=$source/testing/system/target/test-classes:$source/demo/target/classes:$tree/usr/lib/quorate/* tries
     [ -x /usr/sbin/fence_ipmilan ] && command -v ipmi_sim ipmitool > /dev/null ||
         fail "the boards need more programs: apt-get install fence-agents openipmi ipmitool"
     mkdir "$work/conf/boards"
@@ -182,7 +182,7 @@ begin() {
     corosync_conf "$@" > "$work/conf/disk/etc/corosync/corosync.conf"
     cib "$@" > "$work/conf/disk/var/lib/pacemaker/cib/cib.xml"
     [ "$watchdog" = no ] || gcc -I/usr/include/fuse3 -o "$work/conf/disk/usr/sbin/blade-watchdog" \
-        "$source/system-tests/src/test/site/watchdog.c" -lfuse3 || fail "no watchdog: apt-get install gcc libfuse3-dev"
+        "$source/testing/system/src/test/site/watchdog.c" -lfuse3 || fail "no watchdog: apt-get install gcc libfuse3-dev"
     head -c 256 /dev/urandom > "$key"
     arbiter_command=(env "QUORATE_ROOT=$work/conf/arbiter" "$tree/usr/sbin/quorate-arbiter")
     [ "$arbiter" = no ] || (umask 077; "${arbiter_command[@]}" add beside > "$work/conf/disk/etc/cluster/arbiter.key")

@@ -163,7 +163,7 @@ measure() {
     sql "$primary" checkpoint
     : > "$work/commits"
     site at client "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-        "$source/system-tests/src/test/java/org/quorate/systemtest/replicated/CommitLoop.java" "${addresses[@]}" \
+        "$source/testing/system/src/test/java/org/quorate/systemtest/replicated/CommitLoop.java" "${addresses[@]}" \
         >> "$work/commits" 2> "$work/client.err" &
     for ((round = 1; round <= rounds; round++)); do
         pgbench -n -c 8 -T 10 | sed -n 's/^tps = \([0-9]*\).*/\1/p' >> "$work/rates"

@@ -16,7 +16,7 @@ import { FencingCells } from './fencing';
 import { askToPlace, isMovable, NodeActions, NodeOrders, ServiceActions } from './operations';
 import { Verdict, WhatIf } from './what-if';
 
-/** Each node's failure is rehearsed on every node. Beyond this many steps, that is done only on request. */
+/** Each node's failure is predicted on every node. Beyond this many steps, that is done only on request. */
 const MOST_WORK = 10_000;
 const QUIET_MS = 2000;
 /** With more nodes, the board scrolls sideways on a screen of 1280 pixels. */

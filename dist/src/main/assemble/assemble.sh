@@ -49,7 +49,7 @@ ln -s cmand.service "$tree/usr/lib/systemd/system/cman.service"
 mkdir "$tree/usr/lib/systemd/system/sysinit.target.wants"
 ln -s ../quorate-boot-guard.service "$tree/usr/lib/systemd/system/sysinit.target.wants"
 put "$source/etc/cluster" "$tree/usr/share/doc/quorate/examples" 644
-put "$source/rgmanager/src/main/agents" "$tree/usr/share/cluster" 755
+put "$source/agents/scripts/src/main/sh" "$tree/usr/share/cluster" 755
 # Pacemaker's commands, which only agents have in their PATH.
 install -D -m 755 "$source/rgmanager/src/main/crm/client" "$tree/usr/libexec/quorate/crm/client"
 for name in attrd_updater cibadmin crm_attribute crm_master crm_mon crm_node crm_resource pacemakerd; do
@@ -74,7 +74,7 @@ done
 echo "${JAVA%/bin/java}" > "$lib/jdk"
 put "$source/fenced/src/main/agents" "$tree/usr/share/quorate/fence" 755
 put "$source/rgmanager/src/main/sbin" "$tree/usr/sbin" 755
-put "$source/arbiter/src/main/sh" "$tree/usr/sbin" 755
+put "$source/qdisk/arbiter/src/main/sh" "$tree/usr/sbin" 755
 install -m 644 "$lib/launcher/java.sh" "$lib-arbiter"
 while read -r name kind _ main; do
     case $name in '' | \#*) continue ;; esac

@@ -23,20 +23,46 @@ class_path() {
 
 jar() { "${java%/java}/jar" -J-XX:TieredStopAtLevel=1 "$@"; }
 
-# An application needs only the client's jar on its class path. quorate-common.jar contains the client too, for the
-# applications that were built before there was a separate one.
+# merge JAR PART...: one jar in place of several. Opening a jar costs each start of a command a millisecond.
+merge() {
+    merged=$1
+    shift
+    mkdir parts
+    for part; do (cd parts && jar --extract --file "../$part"); done
+    rm -r parts/META-INF/MANIFEST.MF parts/META-INF/maven
+    jar --create --file "$merged" -C parts .
+    rm -r parts
+}
+merge quorate-common.jar quorate-client.jar quorate-common-*.jar
+merge quorate-tools.jar quorate-tools-*.jar
+rm quorate-common-*.jar quorate-tools-*.jar
+
+# An application needs only the client's jar on its class path, or else quorate-common.jar.
 class_path jackson-core.jar jackson-dataformat-cbor.jar
 jar --update --file quorate-client.jar --manifest manifest
-jar --update --file quorate-common.jar --manifest manifest -C "$source/client/target/classes" org
+jar --update --file quorate-common.jar --manifest manifest
 
-# The class paths of the daemons and of the commands. Opening a jar costs a millisecond, and Java opens all of them
-# when it looks for a provider of time zones or loggers. The likeliest come first.
+# libraries FOLDER: the names of the jars that a module needs, other than the parts of those two.
+libraries() {
+    for file in "$1"/*.jar; do
+        case ${file##*/} in quorate-common-* | quorate-tools-* | quorate-client.jar) ;; *) echo "${file##*/}" ;; esac
+    done
+}
+
+# The console has a class path of its own, so that no other program opens Jetty's jars.
+if [ "$console" = yes ]; then
+    # shellcheck disable=SC2046
+    class_path quorate-common.jar $(libraries "$source/conga/target/lib")
+    jar --update --file quorate-conga.jar --manifest manifest
+fi
+
+# The class paths of the daemons and of the commands. Java opens all jars when it looks for a provider of time zones or
+# loggers. The likeliest come first.
 set -- quorate-common.jar
-for file in "$target"/lib/*.jar; do
-    case ${file##*/} in
-        quorate-common.jar | quorate-client.jar | picocli.jar | quorate-postgres.jar | postgresql.jar) ;;
-        angus-* | jakarta.* | jline-*) ;;
-        *) set -- "$@" "${file##*/}" ;;
+for name in $(libraries "$target/lib") quorate-tools.jar; do
+    case $name in
+        picocli.jar | quorate-postgres.jar | postgresql.jar | angus-* | jakarta.* | jline-*) ;;
+        *) set -- "$@" "$name" ;;
     esac
 done
 class_path "$@"
@@ -48,8 +74,9 @@ jar --create --file quorate-commands.jar --manifest manifest
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib" ./*.jar
 
 # The arbiter's package stands alone, so its jar has the shared classes too.
-cp "$source/arbiter/target/quorate-arbiter.jar" .
-jar --update --file quorate-arbiter.jar -C "$source/common/target/classes" org
-jar --update --file quorate-arbiter.jar -C "$source/client/target/classes" org
+cp "$source/qdisk/arbiter/target/quorate-arbiter.jar" .
+for module in common/runtime common/config client; do
+    jar --update --file quorate-arbiter.jar -C "$source/$module/target/classes" org
+done
 mkdir "$lib-arbiter"
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib-arbiter" quorate-arbiter.jar

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.crypto.spec.SecretKeySpec;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.message.ConfiguredNode;
@@ -27,6 +25,8 @@ import org.quorate.cman.group.Hosts;
 import org.quorate.cman.group.JGroupsGroup;
 import org.quorate.config.network.Transport;
 import org.quorate.daemon.CoreLoop;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Clock;
 
 /**

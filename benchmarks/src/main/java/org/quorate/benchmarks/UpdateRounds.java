@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import org.quorate.api.ccs.CcsClient;
 import org.quorate.config.edit.ClusterEdit;
+import org.quorate.protocol.ccs.CcsClient;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 

@@ -13,16 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.quorate.api.ccs.CcsEvent;
-import org.quorate.api.ccs.CcsPeerReply;
-import org.quorate.api.ccs.CcsPeerRequest;
-import org.quorate.api.ccs.CcsReply;
-import org.quorate.api.ccs.CcsReply.MemberVersion;
-import org.quorate.api.ccs.CcsRequest;
-import org.quorate.api.ccs.Change;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.cluster.CmanLink;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.core.Candidate;
@@ -51,6 +41,16 @@ import org.quorate.event.ClusterEvent;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.health.read.LinkRemoval;
 import org.quorate.health.read.PausedNodes;
+import org.quorate.protocol.ccs.CcsEvent;
+import org.quorate.protocol.ccs.CcsPeerReply;
+import org.quorate.protocol.ccs.CcsPeerRequest;
+import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.CcsReply.MemberVersion;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.Change;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -430,7 +430,7 @@ final class CcsdLoop implements Closeable {
                 Optional.ofNullable(dryRun.refusals().get(member)).map(Refused::line).orElse(""),
                 lacking.noted(dryRun.ticket(), member))).toList();
         answer(dryRun.ticket(), asker -> asker.session().reply(asker.id(),
-                new CcsReply.Rehearsed(dryRun.from(), to, verdicts)));
+                new CcsReply.DryRunEnded(dryRun.from(), to, verdicts)));
     }
 
     private void tellActive(Asker asker) {

@@ -5,12 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.ccs.CcsEvent;
-import org.quorate.api.ccs.CcsReply;
-import org.quorate.api.ccs.CcsRequest;
-import org.quorate.api.ccs.NodeState;
-import org.quorate.api.ccs.NodeState.Copy;
-import org.quorate.api.ccs.change.ClusterChange;
 import org.quorate.ccsd.CcsdLoop.Given;
 import org.quorate.ccsd.core.Candidate;
 import org.quorate.ccsd.file.ConfigStore;
@@ -18,10 +12,16 @@ import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.ccsd.file.VersionHistory;
 import org.quorate.ccsd.peer.PeerClient;
+import org.quorate.change.ClusterChange;
 import org.quorate.config.NodeConfig;
-import org.quorate.essential.EssentialsSurvey;
-import org.quorate.health.Withheld;
+import org.quorate.essential.EssentialsLookup;
 import org.quorate.margin.Margins;
+import org.quorate.protocol.ccs.CcsEvent;
+import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.NodeState;
+import org.quorate.protocol.ccs.NodeState.Copy;
+import org.quorate.redaction.Withheld;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalProtocol;
@@ -49,7 +49,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     private final RingInUse ring;
     private final NextQuorum votes;
     private final List<UpdateCheck> checks;
-    private final EssentialsSurvey essentials;
+    private final EssentialsLookup essentials;
 
     LocalRequests(CcsdLoop loop, String node, ConfigStore store, VersionHistory history, PeerClient peers,
             RingInUse ring, NextQuorum votes, List<UpdateCheck> checks) {
@@ -61,7 +61,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
         this.store = store;
         this.history = history;
         this.peers = peers;
-        essentials = EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT);
+        essentials = EssentialsLookup.ofNode(node, EssentialsLookup.LOOKUP_LIMIT);
     }
 
     @Override
@@ -76,7 +76,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.StatusQuery() -> session.reply(id, status());
             case CcsRequest.Update update -> update(session, id, update);
             case CcsRequest.Reload(var wanted) -> reload(session, id, wanted);
-            case CcsRequest.Rehearse(var bytes) -> {
+            case CcsRequest.DryRun(var bytes) -> {
                 try {
                     loop.ask(session, id, given(session, proposed(bytes), "", ""), true);
                 } catch (UnusableException faults) {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import org.quorate.api.cman.CmanProtocol;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.config.ClusterConfig;
+import org.quorate.protocol.cman.CmanProtocol;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.system.Paths;
-import org.quorate.whatif.Prediction;
-import org.quorate.whatif.model.QuorumModel;
+import org.quorate.votes.PredictionVotes;
+import org.quorate.votes.QuorumModel;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
@@ -20,7 +20,7 @@ record NextQuorum(Paths paths) {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     /** Empty if cmand does not tell. That is safe: it keeps the old votes rather than lose quorum by new ones. */
-    Optional<Prediction.Votes> by(ClusterConfig now, ClusterConfig next) {
+    Optional<PredictionVotes> by(ClusterConfig now, ClusterConfig next) {
         return ServiceLoader.load(QuorumModel.class).findFirst().flatMap(model -> {
             try (var cman = FrameClient.local(paths.socket("cmand"), CmanProtocol.LOCAL, Hello.of("ccsd"),
                     FrameClient.Listener.none(), LIMIT)) {

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import org.quorate.api.ccs.CcsProtocol;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.host.LinkAddresses;
 import org.quorate.config.host.LinkResolver;
+import org.quorate.protocol.ccs.CcsProtocol;
 import org.quorate.wire.peer.PeerSockets;
 import org.quorate.wire.server.LinkListener;
 

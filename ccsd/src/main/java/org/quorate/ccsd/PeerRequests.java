@@ -1,15 +1,15 @@
 package org.quorate.ccsd;
 
 import java.util.List;
-import org.quorate.api.ccs.CcsEvent;
-import org.quorate.api.ccs.CcsPeerReply;
-import org.quorate.api.ccs.CcsPeerRequest;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.CcsdLoop.Given;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.core.CcsdEvent;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.Document.UnusableException;
+import org.quorate.protocol.ccs.CcsEvent;
+import org.quorate.protocol.ccs.CcsPeerReply;
+import org.quorate.protocol.ccs.CcsPeerRequest;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalProtocol;

@@ -1,8 +1,8 @@
 package org.quorate.ccsd;
 
-import org.quorate.api.ccs.CcsReply;
-import org.quorate.api.ccs.CcsRequest;
-import org.quorate.health.Withheld;
+import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.redaction.Withheld;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 

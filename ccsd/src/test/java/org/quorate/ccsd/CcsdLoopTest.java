@@ -21,13 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.ccs.CcsClient;
-import org.quorate.api.ccs.CcsPeerRequest;
-import org.quorate.api.ccs.CcsProtocol;
-import org.quorate.api.ccs.CcsRequest;
-import org.quorate.api.ccs.NodeState;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.Basis;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.VersionHistory;
@@ -41,6 +34,13 @@ import org.quorate.event.read.HistoryReader;
 import org.quorate.event.store.EventFiles;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.event.store.Series;
+import org.quorate.protocol.ccs.CcsClient;
+import org.quorate.protocol.ccs.CcsPeerRequest;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.NodeState;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.system.Paths;
 import org.quorate.testing.Loopback;
 import org.quorate.wire.Hello;
@@ -220,10 +220,10 @@ class CcsdLoopTest {
     void dryRunAsksEveryMemberAndLeavesNoFiles() throws Exception {
         Files.createDirectories(root(3).configFolder().resolve(".cluster.conf-trial/in-the-way"));
         try (var client = CcsClient.connect(root(1), "test")) {
-            var rehearsed = client.rehearse(file(2).getBytes(StandardCharsets.UTF_8));
-            assertThat(rehearsed.from()).isEqualTo(1);
-            assertThat(rehearsed.to()).isEqualTo(2);
-            assertThat(rehearsed.verdicts()).satisfiesExactly(one -> assertThat(one.refusal()).isEmpty(),
+            var tried = client.dryRun(file(2).getBytes(StandardCharsets.UTF_8));
+            assertThat(tried.from()).isEqualTo(1);
+            assertThat(tried.to()).isEqualTo(2);
+            assertThat(tried.verdicts()).satisfiesExactly(one -> assertThat(one.refusal()).isEmpty(),
                     two -> assertThat(two.refusal()).isEmpty(),
                     three -> assertThat(three.refusal()).startsWith("cannot write "));
             assertThat(client.document().version()).isEqualTo(1);

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.ClusterEvent.Ordered;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /** Turns what cmand tells its subscribers, and the orders that it gets, into events. For the loop's thread. */
 final class MembershipRecord {

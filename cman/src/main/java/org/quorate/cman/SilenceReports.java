@@ -3,8 +3,8 @@ package org.quorate.cman;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanReply;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanReply;
 import org.quorate.wire.server.Session;
 
 /** Tells the program that waits for it, which is fenced, of each member that falls silent. */

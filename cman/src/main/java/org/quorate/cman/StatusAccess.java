@@ -1,7 +1,7 @@
 package org.quorate.cman;
 
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 

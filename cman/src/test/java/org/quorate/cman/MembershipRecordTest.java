@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Departure;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.EventText;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Departure;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /** A node is a digit, which is also the time of its start. Two nodes are a quorum. */
 class MembershipRecordTest {

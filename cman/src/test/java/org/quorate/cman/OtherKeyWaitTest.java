@@ -7,9 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Takeover;
-import org.quorate.api.cman.Takeover.Kind;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Takeover;
+import org.quorate.protocol.cman.Takeover.Kind;
 import org.quorate.time.Moment;
 
 class OtherKeyWaitTest {

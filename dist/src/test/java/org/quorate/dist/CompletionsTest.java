@@ -3,9 +3,9 @@ package org.quorate.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.testing.SourceTree;
 
 class CompletionsTest {
     @ParameterizedTest
@@ -19,7 +19,7 @@ class CompletionsTest {
         clustat    | --j          | --json
         """)
     void bashOffersTheWordsOfTheManual(String program, String typed, String offered) throws Exception {
-        String script = Completions.bash(program, Files.readString(Path.of("../docs/man", program + ".md")))
+        String script = Completions.bash(program, Files.readString(SourceTree.at("docs/man/" + program + ".md")))
                 + "set -- " + typed + "; COMP_WORDS=($0 $*) COMP_CWORD=$#; _quorate_$0; echo ${COMPREPLY[*]}";
         Process bash = new ProcessBuilder("bash", "-c", script, program).redirectErrorStream(true).start();
 

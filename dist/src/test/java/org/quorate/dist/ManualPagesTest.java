@@ -8,10 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.testing.SourceTree;
 
 /** Manual pages that are made of Markdown. */
 class ManualPagesTest {
-    private static final Path SOURCES = Path.of("..", "docs", "man");
+    private static final Path SOURCES = SourceTree.at("docs/man");
 
     @Test
     void markdownBecomesMacrosOfManualPages() {

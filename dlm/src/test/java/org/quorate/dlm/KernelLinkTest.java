@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.kernel.KernelMessage;
 import org.quorate.dlm.kernel.MountId;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.MalformedFrameException;
 
 class KernelLinkTest {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.FenceReply;
 
 /** The progress of this node's attempts to fence, for display only. Any thread may use it. */
 final class Attempts {

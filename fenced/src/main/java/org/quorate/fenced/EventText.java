@@ -3,9 +3,9 @@ package org.quorate.fenced;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.Takeover;
-import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.FenceEvent;
+import org.quorate.protocol.cman.Takeover;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.wire.internal.MethodTime;
 
 /** Describes the fence domain's events for {@code fence_tool dump} and the debug log. */

@@ -3,13 +3,13 @@ package org.quorate.fenced;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.quorate.api.cman.NodeName;
 import org.quorate.event.ClusterEvent;
 import org.quorate.fenced.agent.KnownNodes;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fencing.DeviceKinds;
+import org.quorate.protocol.cman.NodeName;
 
 /** Turns the devices' answers and the administrator's word into events. For the loop's thread. */
 final class FencingRecord {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.quorate.api.fence.FenceClient;
+import org.quorate.protocol.fence.FenceClient;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.slf4j.Logger;

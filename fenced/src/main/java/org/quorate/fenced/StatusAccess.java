@@ -1,8 +1,8 @@
 package org.quorate.fenced;
 
-import org.quorate.api.fence.FenceReply;
-import org.quorate.api.fence.FenceRequest;
-import org.quorate.health.Withheld;
+import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.redaction.Withheld;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** The part of fenced's protocol that is open to all local users. */

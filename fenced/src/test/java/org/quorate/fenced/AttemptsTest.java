@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.FenceReply;
 
 class AttemptsTest {
     private static final NodeName VICTIM = new NodeName("n3");

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.fence.FenceClient;
 import org.quorate.daemon.Context;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.fence.FenceClient;
 import org.quorate.system.Paths;
 
 /** The command of the package fence-agents, which writes a node's name into a pipe as soon as there is one. */

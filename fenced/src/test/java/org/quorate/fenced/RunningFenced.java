@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.fence.FenceClient;
 import org.quorate.daemon.Context;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.fence.FenceClient;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 

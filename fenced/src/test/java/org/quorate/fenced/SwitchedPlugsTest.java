@@ -12,14 +12,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover.Kind;
 import org.quorate.config.ClusterConfig;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover.Kind;
 
 /** Which plugs the daemon asks, switches off and switches on again. */
 class SwitchedPlugsTest extends RunningFenced {

@@ -20,6 +20,7 @@ import org.quorate.config.QuorumDiskConfig;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.system.KilledProcesses;
 import org.quorate.system.ProcessSession;
+import org.quorate.testing.HungStorage;
 
 class HeuristicRunsTest {
     private final BlockingQueue<QdiskEvent.HeuristicEnded> results = new LinkedBlockingQueue<>();

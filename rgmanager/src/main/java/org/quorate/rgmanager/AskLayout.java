@@ -2,8 +2,8 @@ package org.quorate.rgmanager;
 
 import java.util.List;
 import java.util.Map;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;

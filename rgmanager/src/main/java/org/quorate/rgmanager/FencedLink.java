@@ -2,9 +2,9 @@ package org.quorate.rgmanager;
 
 import java.io.Closeable;
 import java.io.IOException;
-import org.quorate.api.fence.FenceProtocol;
-import org.quorate.api.fence.FenceReply;
-import org.quorate.api.fence.FenceRequest;
+import org.quorate.protocol.fence.FenceProtocol;
+import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.FenceRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
 import org.quorate.event.ClusterEvent.Ordered;
 import org.quorate.event.ClusterEvent.Ordered.Verb;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /**
  * Turns the requests of one client into events. Questions, and the steps that only prepare a change, give none.

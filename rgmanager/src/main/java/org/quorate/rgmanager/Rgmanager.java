@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.quorate.agents.OcfFolder;
-import org.quorate.api.rgmanager.RgProtocol;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.config.validation.UnusedSettings;
@@ -19,10 +17,13 @@ import org.quorate.daemon.ExitStatus;
 import org.quorate.daemon.Logs;
 import org.quorate.daemon.Signals;
 import org.quorate.daemon.StartFailure;
-import org.quorate.essential.EssentialsSurvey;
+import org.quorate.essential.EssentialsLookup;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
+import org.quorate.prediction.PredictorProcess;
 import org.quorate.proof.ProofFiles;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.agent.EssentialsGuard;
@@ -31,9 +32,9 @@ import org.quorate.rgmanager.check.NodeChecks;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.crm.CrmServer;
-import org.quorate.rgmanager.drill.WalkKeeper;
+import org.quorate.rgmanager.drill.DriverStarter;
 import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.process.ResourceProcesses;
@@ -41,7 +42,6 @@ import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
-import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.pulse.PulseQuestion;
@@ -106,7 +106,7 @@ public final class Rgmanager {
             boolean cleanAll = active.set(left) && !options.noInit();
             var fenced = new FencedLink(context.paths());
             String node = cman.status().nodeName();
-            guard = Optional.of(new EssentialsGuard(node, EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT),
+            guard = Optional.of(new EssentialsGuard(node, EssentialsLookup.ofNode(node, EssentialsLookup.LOOKUP_LIMIT),
                     context.paths().runFolder(), last.root()));
             guard.filter(_ -> !last.equals(cluster)).ifPresent(one -> one.use(cluster.root()));
             var members = ResourceProcesses.open(context.paths());
@@ -121,7 +121,7 @@ public final class Rgmanager {
             var attributes = AttributeFile.of(context.paths(), cluster.name());
             var proofs = new ServiceProofs(new ProofFiles(context.paths()), node, source::of);
             readiness = Optional.of(new ReadinessTests(context.paths(), node, cluster));
-            var walks = new WalkKeeper(context.paths(), loop.get().agentRequests(),
+            var walks = new DriverStarter(context.paths(), loop.get().agentRequests(),
                     loop.get().agentRequests()::managers);
             var disks = DiskList.in(context.paths().runFolder());
             disks.write(Map.of());

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.system.AtomicFile;
 import org.quorate.wire.Cbor;

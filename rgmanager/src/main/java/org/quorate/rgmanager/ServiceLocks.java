@@ -1,7 +1,7 @@
 package org.quorate.rgmanager;
 
 import java.io.Closeable;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Part;
 
 /** The locks of services, as the loop needs them. Answers come as events. */

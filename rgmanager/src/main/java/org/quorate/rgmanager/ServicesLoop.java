@@ -8,9 +8,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.rgmanager.RgEvent;
-import org.quorate.api.rgmanager.RgReply;
 import org.quorate.daemon.ClassicLines;
 import org.quorate.daemon.CoreLoop;
 import org.quorate.daemon.GroupClient;
@@ -18,6 +15,10 @@ import org.quorate.event.ClusterEvent.GaveUp;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
+import org.quorate.prediction.PredictorProcess;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.rgmanager.RgEvent;
+import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.check.ReadinessTests;
@@ -28,8 +29,8 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
-import org.quorate.rgmanager.drill.WalkKeeper;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.drill.DriverStarter;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.CallLimits;
@@ -40,7 +41,6 @@ import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
-import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.pulse.Pulse;
 import org.quorate.wire.pulse.PulseQuestion;
 import org.quorate.wire.pulse.WatchedDaemon;
@@ -101,7 +101,7 @@ final class ServicesLoop implements Closeable {
             EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
-            Rebooter node, DumpFile dump, DiskList disks, WalkKeeper walks, BiConsumer<Boolean, String> onEnd) {}
+            Rebooter node, DumpFile dump, DiskList disks, DriverStarter walks, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
             PeakReports peaks) {

@@ -1,8 +1,8 @@
 package org.quorate.rgmanager;
 
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.health.Withheld;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.redaction.Withheld;
 import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 

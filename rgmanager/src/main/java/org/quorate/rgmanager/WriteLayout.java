@@ -1,6 +1,6 @@
 package org.quorate.rgmanager;
 
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Write;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;

@@ -16,17 +16,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.rgmanager.RgEvent;
-import org.quorate.api.rgmanager.RgProtocol;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.daemon.Context;
+import org.quorate.fakes.LoneNode;
+import org.quorate.protocol.rgmanager.RgEvent;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
+import org.quorate.testing.SourceTree;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -68,7 +70,8 @@ class EventScriptsInTheDaemonTest {
         Files.createDirectories(paths.agentFolder());
         Files.createDirectories(paths.runFolder());
         program("service.sh", AGENT.formatted(root));
-        Files.copy(Path.of("src/main/agents/event-shellfuncs"), paths.agentFolder().resolve("event-shellfuncs"));
+        Files.copy(SourceTree.at("agents/scripts/src/main/sh/event-shellfuncs"), paths.agentFolder()
+                .resolve("event-shellfuncs"));
         node = new LoneNode(paths);
     }
 

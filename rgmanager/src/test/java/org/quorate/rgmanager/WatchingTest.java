@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.daemon.Context;
+import org.quorate.fakes.LoneNode;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.system.Paths;
 import org.slf4j.LoggerFactory;

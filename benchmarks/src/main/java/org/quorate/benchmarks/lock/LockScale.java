@@ -9,13 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.CmanClient;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.Victim;
 import org.quorate.api.dlm.DlmClient;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
+import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.Victim;
 
 /**
  * Measures dlmd with many locks: their memory, the end of a large client, the death of a node, and the limit.

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.CcsdEffect.Adopt;
 import org.quorate.ccsd.core.CcsdEffect.Conflict;
 import org.quorate.ccsd.core.CcsdEffect.FetchFrom;
@@ -20,6 +18,8 @@ import org.quorate.ccsd.core.CcsdEvent.FetchFailed;
 import org.quorate.ccsd.core.CcsdEvent.Fetched;
 import org.quorate.ccsd.core.CcsdEvent.Offered;
 import org.quorate.ccsd.core.GroupMessage.Announce;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

@@ -3,8 +3,8 @@ package org.quorate.ccsd.core;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 

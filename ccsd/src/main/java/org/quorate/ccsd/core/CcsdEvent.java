@@ -1,9 +1,9 @@
 package org.quorate.ccsd.core;
 
 import java.util.Optional;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Refused;
 
 /** An event for ccsd's core. A ticket names a document that the shell has in hand. */

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.ccsd.core.CcsdEffect.Broadcast;
 import org.quorate.ccsd.core.CcsdEffect.Save;
 import org.quorate.ccsd.core.CcsdEffect.TellChanged;
@@ -33,6 +31,8 @@ import org.quorate.ccsd.core.GroupMessage.Announce;
 import org.quorate.ccsd.core.GroupMessage.Begin;
 import org.quorate.ccsd.core.GroupMessage.Commit;
 import org.quorate.ccsd.core.GroupMessage.Drop;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** Brings a newer configuration to all members or to none, and to those who missed it later. */

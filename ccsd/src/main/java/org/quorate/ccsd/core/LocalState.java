@@ -3,12 +3,12 @@ package org.quorate.ccsd.core;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
 import org.quorate.ccsd.core.GroupMessage.Announce;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.wire.Refused;
 
 /** This node's active configuration and epoch: what all parts of the core know of. */

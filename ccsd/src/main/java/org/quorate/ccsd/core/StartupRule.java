@@ -2,7 +2,7 @@ package org.quorate.ccsd.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * Which configuration a starting ccsd follows. That of a quorate cluster comes first, unless this node has a later

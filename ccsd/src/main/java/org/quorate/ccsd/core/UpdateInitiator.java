@@ -6,9 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.CcsdEffect.AnswerDryRun;
 import org.quorate.ccsd.core.CcsdEffect.AnswerUpdate;
 import org.quorate.ccsd.core.CcsdEffect.Broadcast;
@@ -21,6 +18,9 @@ import org.quorate.ccsd.core.GroupMessage.Commit;
 import org.quorate.ccsd.core.GroupMessage.Drop;
 import org.quorate.ccsd.core.UpdateProgress.Stage;
 import org.quorate.ccsd.core.UpdateStaging.Claim;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Refused;
 
 /**

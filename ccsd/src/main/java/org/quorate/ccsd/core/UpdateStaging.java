@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.ccsd.core.CcsdEffect.Activate;
 import org.quorate.ccsd.core.CcsdEffect.AnswerStage;
 import org.quorate.ccsd.core.CcsdEffect.Discard;
@@ -19,6 +18,7 @@ import org.quorate.ccsd.core.CcsdEvent.Stored;
 import org.quorate.ccsd.core.CcsdEvent.Tried;
 import org.quorate.ccsd.core.GroupMessage.Begin;
 import org.quorate.ccsd.core.GroupMessage.Commit;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.Refused;
 
 /**

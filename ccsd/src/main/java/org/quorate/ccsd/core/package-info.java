@@ -9,7 +9,7 @@
  * any quorate partition has a member that has staged it. So all end with the old or all with the new version, and no
  * two configurations of one version are ever in force in quorate partitions.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs), {@code org.quorate.wire.Refused}. <b>Must not know:</b>
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman} (epochs), {@code org.quorate.wire.Refused}. <b>Must not know:</b>
  * files, sockets, what a configuration says beyond its name, version and digest.
  *
  * <p>Source: ccsd(8), ccs_tool(8).

@@ -19,7 +19,7 @@ import org.quorate.event.Recorded;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.Outage;
 import org.quorate.event.store.OwnRecord;
-import org.quorate.health.Withheld;
+import org.quorate.redaction.Withheld;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalProtocol;

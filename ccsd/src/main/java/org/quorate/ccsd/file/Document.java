@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.agents.EssentialFindings;
-import org.quorate.api.ccs.Change;
 import org.quorate.ccsd.core.Candidate;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterReading;
@@ -15,7 +14,8 @@ import org.quorate.config.validation.ClusterValidation;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.XmlDeclaration;
-import org.quorate.essential.EssentialsSurvey;
+import org.quorate.essential.EssentialsLookup;
+import org.quorate.protocol.ccs.Change;
 
 /**
  * A cluster.conf that was found usable.
@@ -68,7 +68,7 @@ public record Document(byte[] bytes, ClusterConfig config, Candidate candidate) 
     }
 
     /** Refuses this document if it brings a resource that names what a node lives on. */
-    public void requireNoNewEssential(Document active, EssentialsSurvey survey, String name) throws UnusableException {
+    public void requireNoNewEssential(Document active, EssentialsLookup survey, String name) throws UnusableException {
         refuse(EssentialFindings.problems(config.root(), () -> Optional.of(active.config.root()), survey).stream()
                 .filter(Problem::isError).toList(), name);
     }

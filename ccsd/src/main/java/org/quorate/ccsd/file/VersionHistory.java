@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.api.ccs.Change;
+import org.quorate.protocol.ccs.Change;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
 import org.slf4j.Logger;

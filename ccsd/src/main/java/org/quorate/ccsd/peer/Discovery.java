@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.quorate.api.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsProtocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,9 +2,9 @@ package org.quorate.ccsd.status;
 
 import java.io.IOException;
 import java.time.Duration;
-import org.quorate.api.rgmanager.OrderClient;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.OrderClient;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.InternalReply;

@@ -16,9 +16,9 @@ import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.essential.EssentialsSurvey;
+import org.quorate.essential.EssentialsLookup;
+import org.quorate.prediction.PredictorProcess;
 import org.quorate.system.Paths;
-import org.quorate.whatif.PredictorProcess;
 import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wire.internal.DraftTest;
 import org.quorate.wire.internal.InternalRequest;
@@ -72,7 +72,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
 
     private DraftTest compare(ClusterConfig active, ClusterConfig draft) throws IOException, InterruptedException {
         var asked = agents.ofDraft(active.root(), draft.root(), AGENTS_LIMIT);
-        var survey = EssentialsSurvey.ofNode(node, EssentialsSurvey.LOOKUP_LIMIT);
+        var survey = EssentialsLookup.ofNode(node, EssentialsLookup.LOOKUP_LIMIT);
         // The draft comes first, so that a late answer of the name server cannot make an old mistake look new.
         var found = faults(draft, inspect(draft, survey).and(asked.draft().found())).toList();
         var known = faults(active, inspect(active, survey).and(asked.active().found())).collect(Collectors.toSet());
@@ -81,7 +81,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 List.of(), asked.remarks());
     }
 
-    private Inspection inspect(ClusterConfig config, EssentialsSurvey survey) throws IOException {
+    private Inspection inspect(ClusterConfig config, EssentialsLookup survey) throws IOException {
         return Inspection.of(config, node, paths, programs).and(Inspection.ofEssentials(config, survey));
     }
 

@@ -14,20 +14,20 @@ import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.agents.ready.AgentReadiness;
-import org.quorate.api.ccs.NodeReadiness;
-import org.quorate.api.fence.FenceProtocol;
-import org.quorate.api.fence.FenceReply;
-import org.quorate.api.fence.FenceRequest;
-import org.quorate.api.rgmanager.RgProtocol;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
 import org.quorate.ccsd.file.Document;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.network.AltName;
-import org.quorate.essential.EssentialsSurvey;
+import org.quorate.essential.EssentialsLookup;
 import org.quorate.health.read.KernelReader;
 import org.quorate.proof.ProofFiles;
+import org.quorate.protocol.ccs.NodeReadiness;
+import org.quorate.protocol.fence.FenceProtocol;
+import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.system.Boot;
 import org.quorate.system.Paths;
 import org.quorate.system.PlatformFaults;
@@ -58,7 +58,7 @@ final class OwnReadiness {
     private final String node;
     private final MissingPrograms programs;
     private final AgentReadiness agents;
-    private final EssentialsSurvey essentials;
+    private final EssentialsLookup essentials;
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
@@ -74,7 +74,7 @@ final class OwnReadiness {
         this.keyProblem = keyProblem;
         programs = MissingPrograms.of(paths);
         agents = new AgentReadiness(paths, node);
-        essentials = EssentialsSurvey.ofNode(node, LOOKUP_LIMIT);
+        essentials = EssentialsLookup.ofNode(node, LOOKUP_LIMIT);
     }
 
     void prepare(ClusterConfig config) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 
 /** An update that a change of membership meets: begun anew, or refused; two files never get one number. */
 class InterruptedUpdateTest {

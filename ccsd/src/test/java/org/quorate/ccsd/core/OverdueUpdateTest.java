@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.CcsdEffect.AnswerUpdate;
 import org.quorate.ccsd.core.CcsdEffect.Broadcast;
 import org.quorate.ccsd.core.CcsdEffect.RefuseUpdate;
 import org.quorate.ccsd.core.CcsdEffect.WakeAt;
 import org.quorate.ccsd.core.GroupMessage.Drop;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /** A member that hangs, or can never read the new file: who asked is answered, and the next update is taken. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
 import org.quorate.ccsd.core.StartupRule.Heard;
+import org.quorate.protocol.cman.NodeName;
 
 /** Which of several configurations a starting ccsd follows. */
 class StartupRuleTest {

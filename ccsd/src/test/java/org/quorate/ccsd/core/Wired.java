@@ -9,11 +9,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
 import org.quorate.ccsd.core.CcsdEffect.Activate;
 import org.quorate.ccsd.core.CcsdEffect.AnswerStage;
 import org.quorate.ccsd.core.CcsdEffect.AnswerUpdate;
@@ -22,6 +17,11 @@ import org.quorate.ccsd.core.CcsdEffect.FetchFrom;
 import org.quorate.ccsd.core.CcsdEffect.RefuseUpdate;
 import org.quorate.ccsd.core.CcsdEffect.StageAt;
 import org.quorate.ccsd.core.CcsdEffect.Store;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /** Several configuration daemons wired to each other in memory; what a member gets in order it gets in order here. */

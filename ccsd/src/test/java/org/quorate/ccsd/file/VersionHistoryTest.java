@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.ccs.Change;
+import org.quorate.protocol.ccs.Change;
 import org.quorate.system.Paths;
 
 class VersionHistoryTest {

@@ -1,7 +1,6 @@
 package org.quorate.cman.core;
 
 import java.util.List;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
@@ -9,6 +8,7 @@ import org.quorate.cman.core.state.MembershipEffect.Warn;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
 import org.quorate.cman.core.state.MembershipEvent.DeviceOverdue;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.time.Moment;
 
 /** Requests from this node's quorum device daemon. */

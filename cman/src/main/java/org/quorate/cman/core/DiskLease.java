@@ -2,10 +2,6 @@ package org.quorate.cman.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
@@ -13,6 +9,10 @@ import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.cman.core.watchdog.DiskMastery;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.DiskGroups;
 

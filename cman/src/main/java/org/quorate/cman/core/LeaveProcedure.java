@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.quorate.api.cman.CmanEvent;
 import org.quorate.cli.ShortList;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
@@ -20,6 +19,7 @@ import org.quorate.cman.core.state.MembershipEffect.TellClient;
 import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
+import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.time.Moment;
 
 /**

@@ -2,7 +2,6 @@ package org.quorate.cman.core;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
@@ -10,6 +9,7 @@ import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.cman.core.voting.Start;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

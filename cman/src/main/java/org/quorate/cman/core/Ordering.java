@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.CmanMessage.Ordered;
 import org.quorate.cman.core.message.CmanMessage.Submit;
@@ -15,6 +14,7 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEffect.Multicast;
 import org.quorate.cman.core.state.MembershipEffect.SendTo;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Brings the group messages of an epoch into one order: its lowest node multicasts all of them, in the order in which

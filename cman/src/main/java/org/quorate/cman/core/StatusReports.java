@@ -5,12 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.MemberState;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cli.ShortList;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.FailureRecord;
@@ -18,6 +12,12 @@ import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.watchdog.WatchdogGuard;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.MemberState;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /** The data for {@code cman_tool status} and {@code cman_tool nodes}. */
 final class StatusReports {

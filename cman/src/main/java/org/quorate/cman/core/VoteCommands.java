@@ -3,14 +3,14 @@ package org.quorate.cman.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Member;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent.ClientAsked;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Member;
 
 /** {@code cman_tool expected} and {@code votes}. A command is answered with the epoch that follows it. */
 final class VoteCommands {

@@ -11,7 +11,7 @@
  * epoch, and from nothing else: whoever completes the same exchange installs the same epoch. What must never be lost
  * ({@link org.quorate.cman.core.message.FailureRecord}) only grows, so that any order of merging gives the same.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman}, {@code org.quorate.time}. <b>Must not know:</b> threads, clocks,
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman}, {@code org.quorate.time}. <b>Must not know:</b> threads, clocks,
  * files, sockets, JGroups, cluster.conf.
  *
  * <p>Source: cman(5), cman_tool(8).

@@ -22,10 +22,10 @@ import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.NameCache;
-import org.quorate.api.cman.Link;
 import org.quorate.cman.link.SecondLink;
 import org.quorate.config.network.MulticastConfig;
 import org.quorate.event.ClusterEvent.NodeSuspected.Sign;
+import org.quorate.protocol.cman.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

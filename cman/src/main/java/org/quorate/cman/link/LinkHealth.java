@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
-import org.quorate.api.cman.Link;
+import org.quorate.protocol.cman.Link;
 
 /**
  * The state of both links to each member. A link is down if heartbeats keep arriving on the other one only, here or at

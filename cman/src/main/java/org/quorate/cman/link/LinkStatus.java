@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Link;
 import org.quorate.config.host.LinkAddresses;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,12 +7,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Epoch;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.state.MembershipEvent;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Epoch;
 
 class GatheredNewsTest {
     private static final int NODES = 13;

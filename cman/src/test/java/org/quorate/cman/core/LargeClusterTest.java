@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.decision.Decision;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.EpochId;
@@ -26,6 +24,8 @@ import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Cbor;
 
 /** RHEL 5's limit of nodes in one cluster. {@code EpochBenchmark} measures the time. */

@@ -16,12 +16,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.state.MembershipEffect;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.testing.Sample;
 
 /** Invariants under random faults: crashes, restarts, partitions, merges, lost messages, stopped nodes, by seed. */

@@ -19,11 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Settings;
@@ -34,6 +29,11 @@ import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

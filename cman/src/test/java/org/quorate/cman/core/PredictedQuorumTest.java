@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.decision.SupposedClusters;
 import org.quorate.cman.core.quorum.Settings;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.testing.Sample;
 import org.quorate.time.Chance;
-import org.quorate.whatif.Prediction;
+import org.quorate.votes.PredictionVotes;
 
 /** The predicted votes are those that whole memberships come to, after any failures, fencings and commands. */
 class PredictedQuorumTest {
@@ -90,7 +90,7 @@ class PredictedQuorumTest {
         var absent = config.nodes().stream().skip(members).map(NodeConfig::name).toList();
 
         assertThat(new SupposedClusters().started(config).without(absent, false).fenced().proposed(file(next)))
-                .as(because).contains(new Prediction.Votes(then >= needed, then, needed));
+                .as(because).contains(new PredictionVotes(then >= needed, then, needed));
     }
 
     private static ClusterConfig file(String words) throws IOException {
@@ -143,8 +143,8 @@ class PredictedQuorumTest {
                         : Stream.empty()).findFirst().orElseThrow();
     }
 
-    private Prediction.Votes votes() {
+    private PredictionVotes votes() {
         var epoch = status().present();
-        return new Prediction.Votes(epoch.quorate(), epoch.votes(), epoch.quorum());
+        return new PredictionVotes(epoch.quorate(), epoch.votes(), epoch.quorum());
     }
 }

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.RecordNotes;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.system.Paths;
 import org.quorate.wire.internal.Keepers;
 

@@ -16,10 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.Paths;
+import org.quorate.testing.SourceTree;
 
 /** The timer with the real script. Below another root, that only logs the reset. */
 class ResetTimerTest {
-    private static final Path SCRIPTS = Path.of("../dist/src/main/tree/usr/lib/quorate");
+    private static final Path SCRIPTS = SourceTree.at("dist/src/main/tree/usr/lib/quorate");
     private static final Duration SHORT = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofMinutes(10);
 

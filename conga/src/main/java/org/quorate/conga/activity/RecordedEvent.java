@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.event.EventKinds;
 import org.quorate.event.EventText;
 import org.quorate.event.incident.HistoryEvent;
-import org.quorate.health.Withheld;
+import org.quorate.redaction.Withheld;
 
 /**
  * An event of the cluster's record.

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Permission;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /**
  * A call of {@code quorate} that has the form of a {@link Verb}.

@@ -55,7 +55,7 @@ public final class SystemConfigCluster implements Closeable {
         target.current();
         var cluster = new NodeConfiguration(paths);
         new DraftApi(router, _ -> target);
-        WhatIfApi.forFile(router, target, paths);
+        PredictionApi.forFile(router, target, paths);
         router.add("GET", "/api/v1/about", Permission.PUBLIC, _ -> Map.of("mode", "file"));
         router.add("POST", "/api/v1/session", Permission.PUBLIC, this::redeem);
         router.add("GET", "/api/v1/session", Permission.SELF, _ -> Map.of("user", user, "file", file.toString(),

@@ -2,14 +2,14 @@ package org.quorate.conga.legacy;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.xml.Element;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceState;
 
 /** A cluster's status as the function {@code status} and {@code ccs --status} give it. */
 public final class StatusXml {

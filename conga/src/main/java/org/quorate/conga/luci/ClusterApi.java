@@ -2,7 +2,6 @@ package org.quorate.conga.luci;
 
 import java.io.IOException;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.Explanation;
 import org.quorate.conga.access.Guard;
 import org.quorate.conga.client.RicciClient;
 import org.quorate.conga.editor.DraftApi;
@@ -14,6 +13,7 @@ import org.quorate.conga.node.Operation;
 import org.quorate.conga.node.Task;
 import org.quorate.conga.security.Permission;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.rgmanager.Explanation;
 import tools.jackson.databind.JsonNode;
 
 /** The routes that show and operate a cluster. */

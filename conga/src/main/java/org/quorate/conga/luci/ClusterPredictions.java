@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.quorate.conga.editor.DraftApi;
-import org.quorate.conga.editor.WhatIfApi;
+import org.quorate.conga.editor.PredictionApi;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
@@ -13,14 +13,14 @@ import org.quorate.conga.node.Impact;
 import org.quorate.conga.node.Predictions;
 import org.quorate.conga.security.Permission;
 import org.quorate.health.ClusterStatus;
-import org.quorate.whatif.Forecast;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.Question;
+import org.quorate.prediction.Forecast;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.Question;
 
 /** The routes that ask a node of a cluster where services can run, and would. */
 final class ClusterPredictions {
     ClusterPredictions(Router<Permission> router, Clusters clusters) {
-        new WhatIfApi(router, call -> clusters.of(call).target(), (call, asked) -> ask(clusters.of(call), asked));
+        new PredictionApi(router, call -> clusters.of(call).target(), (call, asked) -> ask(clusters.of(call), asked));
         router.add("GET", DraftApi.CLUSTER + "/places", Permission.VIEW, call -> places(clusters.of(call)))
                 .summary("The nodes that can take each service now").returns(Predictions.Places[].class);
         router.add("GET", DraftApi.CLUSTER + "/effect", Permission.VIEW, call -> effect(clusters.of(call), call))

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.api.ccs.Change;
 import org.quorate.conga.config.Blame;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.ObjectChange;
@@ -13,6 +12,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.security.Permission;
+import org.quorate.protocol.ccs.Change;
 
 /** The routes to the versions of cluster.conf that ccsd keeps. */
 final class HistoryApi {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.command.DrillCall;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.config.Elements;
 import org.quorate.conga.http.ApiException;
 import org.quorate.conga.node.Operation;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /**
  * Refuses operations on services and nodes that a cluster does not have. This also keeps typed text out of the output

@@ -3,10 +3,10 @@ package org.quorate.conga.node;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import org.quorate.api.rgmanager.ServiceChange;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.whatif.Preview;
+import org.quorate.prediction.Preview;
+import org.quorate.protocol.rgmanager.ServiceChange;
 
 /**
  * The predicted effect of a new cluster.conf.

@@ -8,11 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.BootList;
-import org.quorate.api.ccs.CcsClient;
-import org.quorate.api.ccs.CcsRequest;
-import org.quorate.api.ccs.Change;
-import org.quorate.api.ccs.change.ClusterChange;
-import org.quorate.api.cman.CmanClient;
+import org.quorate.change.ClusterChange;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
@@ -21,11 +17,15 @@ import org.quorate.conga.host.InitScript;
 import org.quorate.conga.http.ApiException;
 import org.quorate.health.read.LinkRemoval;
 import org.quorate.health.read.PausedNodes;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.PredictorProcess;
+import org.quorate.prediction.Preview;
+import org.quorate.protocol.ccs.CcsClient;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.Change;
+import org.quorate.protocol.cman.CmanClient;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.PredictorProcess;
-import org.quorate.whatif.Preview;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.peer.ClusterKey;
 import org.quorate.wire.peer.KeyFiles;
@@ -166,7 +166,7 @@ public final class NodeConfiguration {
                     effect.votes().stream().findFirst());
             var refusals = new ArrayList<String>();
             var notices = new ArrayList<>(change.notices());
-            for (var verdict : client.rehearse(bytes).verdicts()) {
+            for (var verdict : client.dryRun(bytes).verdicts()) {
                 if (!verdict.refusal().isEmpty()) {
                     refusals.add(verdict.node() + ": " + verdict.refusal());
                 }

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.conga.command.QuorateCall;
 import org.quorate.conga.command.Verb;
 import org.quorate.conga.host.PackageSet;
 import org.quorate.conga.http.ApiException;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 
 /**

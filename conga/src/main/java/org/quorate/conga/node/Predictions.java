@@ -8,15 +8,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.Explanation;
-import org.quorate.api.rgmanager.RgClient;
 import org.quorate.conga.http.ApiException;
+import org.quorate.prediction.Forecast;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.PredictorProcess;
+import org.quorate.prediction.Preview;
+import org.quorate.prediction.Question;
+import org.quorate.protocol.rgmanager.Explanation;
+import org.quorate.protocol.rgmanager.RgClient;
 import org.quorate.system.Paths;
-import org.quorate.whatif.Forecast;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.PredictorProcess;
-import org.quorate.whatif.Preview;
-import org.quorate.whatif.Question;
 import org.quorate.wire.RefusedException;
 
 /** This node's predictions. They run one at a time, since each is a Java process on a machine with other work. */

@@ -2,10 +2,10 @@ package org.quorate.conga.node;
 
 import java.io.IOException;
 import java.util.List;
-import org.quorate.api.cman.CmanClient;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.conga.http.ApiException;
+import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.internal.Exclusion;

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
+import org.quorate.prediction.Risks;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
-import org.quorate.whatif.Risks;
 
 /**
  * The predicted failures for a status that is read all the time. A prediction costs a Java process, so it is renewed in

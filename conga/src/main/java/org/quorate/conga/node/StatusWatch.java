@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.rgmanager.Decision;
-import org.quorate.api.rgmanager.Explanation;
-import org.quorate.api.rgmanager.RgClient;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.conga.http.ApiException;
 import org.quorate.health.read.StatusReader;
+import org.quorate.prediction.PredictorProcess;
+import org.quorate.prediction.Risks;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.rgmanager.Decision;
+import org.quorate.protocol.rgmanager.Explanation;
+import org.quorate.protocol.rgmanager.RgClient;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.system.Paths;
 import org.quorate.time.Clock;
-import org.quorate.whatif.PredictorProcess;
-import org.quorate.whatif.Risks;
 import org.quorate.wire.RefusedException;
 
 /** Reads the status from the daemons, and waits for their events. It does nothing until it is asked. */

@@ -23,7 +23,7 @@ import org.quorate.conga.security.Clients;
 import org.quorate.conga.security.Identity;
 import org.quorate.health.read.MarginsReader;
 import org.quorate.margin.Margins;
-import org.quorate.whatif.Question;
+import org.quorate.prediction.Question;
 
 /** ricci's JSON routes, and the check of the caller's certificate before each. */
 final class AgentApi implements Router.Endpoint {

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import org.quorate.api.cman.CmanReply;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.Health;
@@ -23,6 +22,7 @@ import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
+import org.quorate.protocol.cman.CmanReply;
 
 /** A node's status as gauges of Prometheus. */
 final class Metrics {

@@ -28,6 +28,7 @@ import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
+import org.quorate.testing.SourceTree;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -200,7 +201,7 @@ class LuciClientsTest {
         var mapper = JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
         String text = mapper.writerWithDefaultPrettyPrinter().writeValueAsString(
                 mapper.treeToValue(document, Map.class)) + "\n";
-        var file = Path.of("../docs/openapi.json");
+        var file = SourceTree.at("docs/openapi.json");
         if (Boolean.getBoolean("quorate.write")) {
             Files.writeString(file, text);
         }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.conga.http.Json;
-import org.quorate.whatif.Remark;
+import org.quorate.prediction.Remark;
 
 class RemarkTextsTest {
     @Test

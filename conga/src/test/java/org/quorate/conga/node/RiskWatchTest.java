@@ -11,8 +11,8 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.Evidence;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
+import org.quorate.prediction.Risks;
 import org.quorate.time.Moment;
-import org.quorate.whatif.Risks;
 
 class RiskWatchTest {
     private static final HealthProblem RISK = ProblemKind.NO_FAILOVER.ofService("service:web", "n1");

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
+import org.quorate.testing.SourceTree;
 
 /** The shipped alert rules and the metrics, as Prometheus reads them. */
 @Tag("system")
 class AlertRulesTest {
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
-    private static final Path RULES = Path.of("../docs/prometheus-alerts.yml").toAbsolutePath();
+    private static final Path RULES = SourceTree.at("docs/prometheus-alerts.yml");
 
     @TempDir
     private Path folder;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Link;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.health.ClusterStatus;
@@ -26,6 +23,9 @@ import org.quorate.margin.Limit;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Link;
+import org.quorate.testing.SourceTree;
 
 class MetricsTest {
     private static final NodeStatus STATUS = NodeStatus.stopped(List.of());
@@ -80,9 +80,9 @@ class MetricsTest {
     void guideAndAlertRulesNameTheseMetrics() throws IOException {
         var names = Metrics.of(STATUS, List.of(), Margins.NONE).stream().map(one -> one.getMetadata().getName())
                 .collect(Collectors.toSet());
-        assertThat(names(Files.readString(Path.of("../docs/metrics.md")))).isEqualTo(names);
-        assertThat(names(Files.readString(Path.of("../docs/prometheus-alerts.yml")))).isSubsetOf(names);
-        assertThat(names(Files.readString(Path.of("../docs/grafana.json")))).isSubsetOf(names);
+        assertThat(names(Files.readString(SourceTree.at("docs/metrics.md")))).isEqualTo(names);
+        assertThat(names(Files.readString(SourceTree.at("docs/prometheus-alerts.yml")))).isSubsetOf(names);
+        assertThat(names(Files.readString(SourceTree.at("docs/grafana.json")))).isSubsetOf(names);
     }
 
     private static Set<String> names(String text) {

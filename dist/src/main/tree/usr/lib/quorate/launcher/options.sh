@@ -23,7 +23,7 @@ command_options() {
         -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -XX:-AOTReplayTraining"
     # These run long enough to gain from compiling.
     case "$name $*" in
-        # The assertions of the cores guard real services, and cost a tenth of a rehearsal.
+        # The assertions of the cores guard real services, and cost a tenth of a prediction.
         what-if*) options="$options -XX:CompileThresholdScaling=1 -Xms96m -da:org.quorate..." ;;
         ccs_config_validate* | 'ccs_tool update'*) options="$options -XX:CompileThresholdScaling=1" ;;
     esac

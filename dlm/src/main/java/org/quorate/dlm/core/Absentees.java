@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.GroupMessage.Present;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Without which dlmds the others could go on, by what all have said in a round of the roll call. All members compute it

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.message.PeerMessage;
@@ -19,6 +18,7 @@ import org.quorate.dlm.core.queue.WaitsForGraph;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.Outbox;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /**

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.Region;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.UnfencedNodes;
+import org.quorate.protocol.cman.NodeId;
 
 /** This node's part of the directory: who masters the resources whose names fall to it. */
 final class Directory {

@@ -2,7 +2,6 @@ package org.quorate.dlm.core;
 
 import java.util.List;
 import java.util.SortedSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEffect;
@@ -14,6 +13,7 @@ import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.dlm.kernel.KernelLockspaces;
 import org.quorate.dlm.kernel.LockManager;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 

@@ -1,6 +1,5 @@
 package org.quorate.dlm.core;
 
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -10,6 +9,7 @@ import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.protocol.cman.NodeId;
 
 /** A lock of this node: the process copy. What it says is granted is the truth about this node. */
 final class LocalLock {

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply.Completed;
 import org.quorate.api.dlm.LockFlag;
@@ -30,6 +29,7 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.MasterHints;
 import org.quorate.dlm.core.state.Outbox;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.Refused;
 
 /** The locks of this node. Each has at most one operation under way; between epochs the operations wait here. */

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
@@ -28,6 +27,7 @@ import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
+import org.quorate.protocol.cman.NodeId;
 
 /** The resources that this node masters. */
 final class Masters {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.EpochMembers;
 import org.quorate.dlm.core.state.LinkState;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /**

@@ -8,10 +8,10 @@ import java.util.SequencedSet;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.LocalLock.Phase;
 import org.quorate.dlm.core.message.Rendezvous;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * This node's unanswered requests to other nodes in this epoch. A master answers each operation at

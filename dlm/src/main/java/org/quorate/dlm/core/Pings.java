@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.Outbox;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /**

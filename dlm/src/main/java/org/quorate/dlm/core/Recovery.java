@@ -11,8 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.message.BaseEpoch;
 import org.quorate.dlm.core.message.HeldLock;
@@ -24,6 +22,8 @@ import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.Lockspaces;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.dlm.core.state.UnfencedNodes;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The exchange between dlmds that precedes the first grant of an epoch: first of which epoch their knowledge

@@ -10,7 +10,7 @@
  * <p>A victim cannot be asked. Its locks on surviving masters stay until it is fenced, and a resource whose master or
  * directory is gone grants nothing until every node that was a victim then is fenced.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs, victims), {@code org.quorate.api.dlm}, {@code
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman} (epochs, victims), {@code org.quorate.api.dlm}, {@code
  * org.quorate.time}. <b>Must not know:</b> threads, clocks, sockets, loggers; how peers are reached.
  *
  * <p>Source: dlm_controld(8), libdlm(3), dlm_lock(3).

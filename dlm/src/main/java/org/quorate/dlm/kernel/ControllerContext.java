@@ -3,10 +3,10 @@ package org.quorate.dlm.kernel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.KernelLocking;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** The state that all parts of the controller share: the epoch, its agreements, and the effects of the event. */

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /** The agreements about all lockspaces in one epoch, which begin when every controller has reported. */
 final class EpochAgreements {

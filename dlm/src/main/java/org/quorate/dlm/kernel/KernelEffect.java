@@ -1,9 +1,9 @@
 package org.quorate.dlm.kernel;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeMessage;
 import org.quorate.dlm.range.RangeRequest;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.KernelStatus;
 

@@ -1,8 +1,8 @@
 package org.quorate.dlm.kernel;
 
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeMessage;
 import org.quorate.dlm.range.RangeRequest;
+import org.quorate.protocol.cman.NodeId;
 
 /** An input to the controller. */
 public sealed interface KernelEvent {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.kernel.KernelEffect.Verdict;
 import org.quorate.dlm.kernel.LocalLockspace.Stage;
 import org.quorate.dlm.range.RangeRequest;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.KernelStatus;
 

@@ -1,7 +1,7 @@
 package org.quorate.dlm.kernel;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /** A message between the controllers. All hear those of an epoch in the same order, their own too. */
 public sealed interface KernelMessage {

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.kernel.KernelEffect.Verdict;
 import org.quorate.dlm.range.RangeEffect;
 import org.quorate.dlm.range.RangeLocks;
 import org.quorate.dlm.range.Term;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.KernelStatus;
 

@@ -1,7 +1,7 @@
 package org.quorate.dlm.kernel;
 
 import java.util.SortedSet;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /** The part of dlmd's own lock manager on which the controller relies. */
 public interface LockManager {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The members of one lockspace, and the change that is under way. It follows from the messages of the epoch alone, so

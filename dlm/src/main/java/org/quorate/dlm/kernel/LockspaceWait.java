@@ -1,8 +1,8 @@
 package org.quorate.dlm.kernel;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.KernelLocking;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.internal.KernelStatus.Wait;
 
 /** The reason why a lockspace grants no locks or a mount waits, and the nodes that it waits for. */

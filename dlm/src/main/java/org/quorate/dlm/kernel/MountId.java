@@ -1,7 +1,7 @@
 package org.quorate.dlm.kernel;
 
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * One node's use of a lockspace, from a mount to the unmount. A later mount knows nothing of an earlier one's locks.

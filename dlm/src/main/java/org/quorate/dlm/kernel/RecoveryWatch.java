@@ -2,8 +2,8 @@ package org.quorate.dlm.kernel;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** The progress of the kernel's recovery in one lockspace, which follows each start. The kernel only tells if asked. */

@@ -15,7 +15,6 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeEffect.Answer;
 import org.quorate.dlm.range.RangeEffect.Send;
 import org.quorate.dlm.range.RangeMessage.Ask;
@@ -29,6 +28,7 @@ import org.quorate.dlm.range.RangeMessage.ToMaster;
 import org.quorate.dlm.range.RangeMessage.ToNode;
 import org.quorate.dlm.range.RangeMessage.Withdrawn;
 import org.quorate.dlm.range.Waiters.Waiter;
+import org.quorate.protocol.cman.NodeId;
 
 /** The ranges and the open requests of this node's processes. They outlast every term. */
 final class LocalRanges {

@@ -1,6 +1,6 @@
 package org.quorate.dlm.range;
 
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Bytes of a file that an owner holds or asks for.

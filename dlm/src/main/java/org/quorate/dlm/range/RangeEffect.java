@@ -1,6 +1,6 @@
 package org.quorate.dlm.range;
 
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface RangeEffect {

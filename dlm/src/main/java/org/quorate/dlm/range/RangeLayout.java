@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeMessage.Ask;
 import org.quorate.dlm.range.RangeMessage.Offer;
 import org.quorate.dlm.range.RangeMessage.Purpose;
@@ -14,6 +13,7 @@ import org.quorate.dlm.range.RangeMessage.Reply;
 import org.quorate.dlm.range.RangeMessage.Report;
 import org.quorate.dlm.range.RangeMessage.Taken;
 import org.quorate.dlm.range.RangeMessage.Withdrawn;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.MalformedFrameException;
 
 /** The encoding of a {@link RangeMessage}: the version, the term, the kind and the fields, all big-endian. */

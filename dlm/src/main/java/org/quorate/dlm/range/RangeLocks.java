@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeEffect.Send;
 import org.quorate.dlm.range.RangeMessage.ToMaster;
 import org.quorate.dlm.range.RangeMessage.ToNode;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * One node's part in the POSIX locks of one lockspace. It begins stopped, and one thread must make all calls.

@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.MasterFile.Request;
 import org.quorate.dlm.range.RangeEffect.Send;
 import org.quorate.dlm.range.RangeMessage.Ask;
@@ -20,6 +19,7 @@ import org.quorate.dlm.range.RangeMessage.Report;
 import org.quorate.dlm.range.RangeMessage.Taken;
 import org.quorate.dlm.range.RangeMessage.ToMaster;
 import org.quorate.dlm.range.RangeMessage.Withdrawn;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The master of one term. It never changes a range by its own decision: it offers a lock, and copies what the nodes say

@@ -3,7 +3,7 @@ package org.quorate.dlm.range;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A request that is read from /dev/dlm_plock, or the answer that is written there: {@code struct dlm_plock_info} of

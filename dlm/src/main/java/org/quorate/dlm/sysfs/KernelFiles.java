@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.KernelLocking;
 import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
+import org.quorate.protocol.cman.NodeId;
 
 /** The files in configfs and sysfs that control the kernel's lock manager. A write can block for seconds. */
 public final class KernelFiles {

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.GroupMessage.Present;
+import org.quorate.protocol.cman.NodeId;
 
 /** The choice of the node to remove after a roll call: NODE@STAGE misses NODES; a newcomer has no locks. */
 class AbsenteesTest {

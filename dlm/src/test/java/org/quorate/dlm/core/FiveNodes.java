@@ -2,12 +2,12 @@ package org.quorate.dlm.core;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.message.Rendezvous;
+import org.quorate.protocol.cman.NodeId;
 
 /** Five nodes, and a resource whose directory is one of them. Before the next action all have heard of the last. */
 final class FiveNodes {

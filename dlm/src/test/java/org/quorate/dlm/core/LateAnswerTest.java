@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A holder does not hear that its lock has ended. Meanwhile its master lets go of the resource, another node becomes

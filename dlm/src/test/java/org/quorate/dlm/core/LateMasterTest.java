@@ -3,10 +3,10 @@ package org.quorate.dlm.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.protocol.cman.NodeId;
 
 /** The directory has made a node master of a resource, and others ask it before it has heard of that itself. */
 class LateMasterTest {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.api.dlm.DlmRequest;
@@ -26,6 +25,7 @@ import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.UserClass;
+import org.quorate.protocol.cman.NodeId;
 
 class LockDaemonTest {
     private final ScriptedCluster cluster = new ScriptedCluster(USUAL);

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Node 3 loses node 1, the master of all resources. Node 1 may go on in another partition and grant them to node 2,

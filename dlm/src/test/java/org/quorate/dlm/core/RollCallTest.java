@@ -8,10 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.pulse.Pulse;
 
 /** Three dlmds with the default token timeout. None holds a lock. */

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Chance;
 
 /**

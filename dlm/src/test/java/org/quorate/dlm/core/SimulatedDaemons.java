@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.LockModel;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 

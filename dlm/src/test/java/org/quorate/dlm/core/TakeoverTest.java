@@ -6,10 +6,10 @@ import static org.quorate.dlm.core.ScriptedCluster.lock;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Takeover;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Takeover;
 
 /** A member of a takeover may be in no voting record. If the takeover fails, nobody would fence it for its locks. */
 class TakeoverTest {

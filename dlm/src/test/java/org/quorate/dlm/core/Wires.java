@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Chance;
 
 /** Messages in transit: messages between two nodes keep their order. */

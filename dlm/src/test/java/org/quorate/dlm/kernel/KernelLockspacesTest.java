@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
 import org.quorate.dlm.range.RangeRequest;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.internal.KernelStatus;
 import org.quorate.wire.internal.KernelStatus.Wait;
 

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -25,6 +24,7 @@ import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.dlm.range.RangeMessage;
 import org.quorate.dlm.range.Term;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.MalformedFrameException;
 
 class PeerLayoutTest {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeMessage.Ask;
 import org.quorate.dlm.range.RangeMessage.Offer;
 import org.quorate.dlm.range.RangeMessage.Purpose;
@@ -21,6 +20,7 @@ import org.quorate.dlm.range.RangeMessage.Reply;
 import org.quorate.dlm.range.RangeMessage.Report;
 import org.quorate.dlm.range.RangeMessage.Taken;
 import org.quorate.dlm.range.RangeMessage.Withdrawn;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.MalformedFrameException;
 
 /** The bytes for the kernel and for other nodes. */

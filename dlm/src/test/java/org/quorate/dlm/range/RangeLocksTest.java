@@ -9,9 +9,9 @@ import static org.quorate.dlm.range.RangeRequest.ENOLCK;
 import static org.quorate.dlm.range.RangeRequest.cancel;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeEffect.Answer;
 import org.quorate.dlm.range.ScriptedNodes.Answered;
+import org.quorate.protocol.cman.NodeId;
 
 /** Single cases on three nodes, each with one process. Node 1 is the master. */
 class RangeLocksTest {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeEffect.Answer;
 import org.quorate.dlm.range.RangeEffect.Send;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.MalformedFrameException;
 
 /** The nodes of one lockspace, whose messages travel only when the test says so. */

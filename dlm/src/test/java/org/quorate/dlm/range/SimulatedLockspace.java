@@ -15,9 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.range.RangeEffect.Answer;
 import org.quorate.dlm.range.RangeEffect.Send;
+import org.quorate.protocol.cman.NodeId;
 
 /** A lockspace on up to four nodes, with all the delays, losses and changes that {@link RangeLocks} must survive. */
 final class SimulatedLockspace {

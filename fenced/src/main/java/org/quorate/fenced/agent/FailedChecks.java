@@ -6,13 +6,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.fence.FenceReply.FailedCheck;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.fencing.OffVerdict;
 import org.quorate.fencing.OffVerdict.Presence;
 import org.quorate.fencing.StatusCheck.Answer;
 import org.quorate.fencing.StatusCheck.State;
+import org.quorate.protocol.fence.FenceReply.FailedCheck;
 
 /** The fence devices that failed their latest test. Any thread may use it. */
 final class FailedChecks {

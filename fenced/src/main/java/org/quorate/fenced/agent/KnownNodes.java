@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
@@ -15,6 +14,7 @@ import org.quorate.config.host.LocalHost;
 import org.quorate.config.network.AltName;
 import org.quorate.config.network.MulticastConfig;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * How nodes are cut off, by their names: numbers may be another node's after an update of cluster.conf. What was known

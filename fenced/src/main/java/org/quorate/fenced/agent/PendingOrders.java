@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

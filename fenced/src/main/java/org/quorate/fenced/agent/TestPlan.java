@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.internal.MemberProbes;
 
 /**

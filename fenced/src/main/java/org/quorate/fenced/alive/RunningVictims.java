@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

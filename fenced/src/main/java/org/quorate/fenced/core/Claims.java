@@ -3,7 +3,7 @@ package org.quorate.fenced.core;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The exclusive rights to fence a node, granted in the order in which claims were delivered: equal for all members of

@@ -9,11 +9,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover.Kind;
-import org.quorate.api.cman.Victim;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.fence.FenceConfig;
 import org.quorate.fenced.core.state.DomainView;
@@ -23,6 +18,11 @@ import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.ReportUnheard;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover.Kind;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /**

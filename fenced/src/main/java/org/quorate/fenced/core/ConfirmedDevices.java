@@ -3,13 +3,13 @@ package org.quorate.fenced.core;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.RememberDevices;
 import org.quorate.fenced.core.state.FenceEvent.MethodChecked;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The nodes whose first fence method said "on" when it was last asked about them as members. Only such a method's "off"

@@ -2,9 +2,9 @@ package org.quorate.fenced.core;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.FenceMessage.Disproved;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The methods that victims have outlived, at this node or another. Every member repeats them in each epoch, because the

@@ -2,13 +2,13 @@ package org.quorate.fenced.core;
 
 import java.util.List;
 import java.util.TreeSet;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Victim;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
 import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.fence.FenceReply;
 
 /** A snapshot of the fence domain for {@code fence_tool ls -n}. */
 record DomainReport(DomainView view, Claims claims, FenceHistory history) {

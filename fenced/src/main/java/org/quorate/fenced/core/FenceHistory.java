@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 
 /** The last fencing of each node; members tell it to each other, so that also a new one knows. */
 final class FenceHistory {

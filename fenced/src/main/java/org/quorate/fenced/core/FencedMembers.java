@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.Departure;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.Departure;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /**

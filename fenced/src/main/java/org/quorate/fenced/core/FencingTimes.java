@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.RememberTimes;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.internal.MethodTime;
 
 /**

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /**

@@ -2,12 +2,12 @@ package org.quorate.fenced.core;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.LeaveOff;
 import org.quorate.fenced.core.state.FenceEffect.SwitchOn;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeName;
 
 /** The nodes that this node keeps off until a takeover ends. Which plugs it has really switched, the shell knows. */
 final class HeldNodes {

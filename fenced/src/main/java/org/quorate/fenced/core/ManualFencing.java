@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.Answer;
@@ -18,6 +16,8 @@ import org.quorate.fenced.core.state.FenceMessage.Operation;
 import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.fence.FenceReply;
 import org.quorate.time.Moment;
 
 /**

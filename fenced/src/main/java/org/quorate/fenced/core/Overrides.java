@@ -3,9 +3,6 @@ package org.quorate.fenced.core;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.Answer;
@@ -14,6 +11,9 @@ import org.quorate.fenced.core.state.FenceEffect.ReportFenced;
 import org.quorate.fenced.core.state.FenceEffect.WakeAt;
 import org.quorate.fenced.core.state.FenceEvent.Acknowledged;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.fence.FenceReply;
 import org.quorate.time.Moment;
 
 /**

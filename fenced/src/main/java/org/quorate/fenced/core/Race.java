@@ -8,13 +8,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.FenceMessage.Present;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.fencing.StatusCheck;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.internal.HeadStart;
 
 /**

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /** The progress of fencing one victim. Only {@link Victims} touches it. */

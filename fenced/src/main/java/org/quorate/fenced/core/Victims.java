@@ -7,10 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Takeover.Kind;
-import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.VictimProgress.Stage;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
@@ -31,6 +27,10 @@ import org.quorate.fenced.core.state.FenceMessage.Release;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.fenced.core.state.Reason;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Takeover.Kind;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /**

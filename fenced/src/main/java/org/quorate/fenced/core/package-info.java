@@ -10,9 +10,9 @@
  *
  * <p>In a takeover the victims stay listed until all are off together. {@code HeldNodes} keeps them off that long.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs, node names), {@code org.quorate.api.fence} (what is answered),
- * {@code org.quorate.time} (moments), {@code org.quorate.config} (the policy's source), {@code HoldOff}. <b>Must not
- * know:</b> threads, clocks, files, sockets, processes, loggers; how agents are run; who else listens to
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman} (epochs, node names), {@code org.quorate.protocol.fence} (what is
+ * answered), {@code org.quorate.time} (moments), {@code org.quorate.config} (the policy's source), {@code HoldOff}.
+ * <b>Must not know:</b> threads, clocks, files, sockets, processes, loggers; how agents are run; who else listens to
  * {@code ReportFenced}.
  *
  * <p>Source: fenced(8), fence_node(8), fence_ack_manual(8).

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /** An order against node1 is abandoned, and some time later a node's device says "off". */

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.xml.Setting;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.system.Paths;
 
 class PlugHandoverTest {

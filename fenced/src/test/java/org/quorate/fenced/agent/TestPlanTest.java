@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.ClusterConfig;
+import org.quorate.protocol.cman.NodeId;
 
 class TestPlanTest {
     private static final int NODES = 8;

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 
 /** A port that accepts nothing stands for a cmand that hangs. */
 @Timeout(60)

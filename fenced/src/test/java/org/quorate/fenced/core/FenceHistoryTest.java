@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Fenced;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 class FenceHistoryTest {
     /** Each digit is a node in the fence domain. A newcomer may know nothing, so it does not count among the three. */

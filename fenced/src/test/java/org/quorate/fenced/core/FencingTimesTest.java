@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.internal.MethodTime;
 
 class FencingTimesTest {

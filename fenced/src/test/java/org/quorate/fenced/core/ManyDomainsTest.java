@@ -14,12 +14,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
-import org.quorate.api.cman.Departure;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
 import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.Answer;
@@ -29,6 +23,12 @@ import org.quorate.fenced.core.state.FenceEffect.Say;
 import org.quorate.fenced.core.state.FenceEffect.StopMethod;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.fenced.core.state.FencePolicy;
+import org.quorate.protocol.cman.Departure;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /**

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceMessage;
 import org.quorate.fenced.core.state.FenceMessage.Confirmed;
 import org.quorate.fenced.core.state.FenceMessage.Services;
+import org.quorate.protocol.cman.NodeId;
 
 /** Wherever the split comes, the two halves never act at the same moment. */
 class RaceTest {

@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.NodeConfig;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The choice of the partition that should have the disk's votes, from one read of the disk. Nodes may disagree about

@@ -3,10 +3,10 @@ package org.quorate.qdisk.core;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Takeover;
-import org.quorate.api.cman.Victim;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Takeover;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 
 /**

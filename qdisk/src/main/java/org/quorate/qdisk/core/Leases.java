@@ -3,7 +3,7 @@ package org.quorate.qdisk.core;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanRequest;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.time.Moment;
 
 /** The leases sent to cmand, and what its answers say about the one in force there. */

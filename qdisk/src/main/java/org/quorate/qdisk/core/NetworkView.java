@@ -1,8 +1,8 @@
 package org.quorate.qdisk.core;
 
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A node's place in the cluster according to its cmand, as published on the disk.

@@ -3,8 +3,8 @@ package org.quorate.qdisk.core;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A set of the node ids that a quorum disk has room for.

@@ -2,9 +2,9 @@ package org.quorate.qdisk.core;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** The heartbeat of one other node, as this node has read it. */

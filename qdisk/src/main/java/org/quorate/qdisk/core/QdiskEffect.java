@@ -1,8 +1,8 @@
 package org.quorate.qdisk.core;
 
 import java.util.Optional;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.time.Moment;
 
 /** An action for the shell to carry out: each once, in the order given. */

@@ -2,10 +2,10 @@ package org.quorate.qdisk.core;
 
 import java.util.List;
 import java.util.SortedMap;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.NodeId;
 
 /** An event for {@link QuorumDisk}. */
 public sealed interface QdiskEvent {

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.system.Paths;
 
 /**

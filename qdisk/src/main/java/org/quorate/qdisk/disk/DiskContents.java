@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.RecordArea;
 

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.qdisk.core.PackedText;
 import org.quorate.qdisk.core.RecordArea;
 

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.RecordArea;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** An interval of 1 s, and a timeout of 4 s. */

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** Two cores on one disk. After every second, at most one of them has the votes. */

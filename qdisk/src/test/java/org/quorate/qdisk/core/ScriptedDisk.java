@@ -3,7 +3,7 @@ package org.quorate.qdisk.core;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /** A disk as a read returns it, which a test may change. */
 record ScriptedDisk(SortedMap<NodeId, StatusBlock> blocks, SortedMap<NodeId, List<RecordArea>> areas) {

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /** One core of a two-node cluster, with a disk, a cmand and heuristics that answer at once unless they are broken. */

@@ -7,7 +7,7 @@ import org.quorate.agents.AgentSecrets;
 import org.quorate.cause.FailureCause;
 import org.quorate.cause.OutputTail;
 import org.quorate.rgmanager.core.part.Identity;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** The output of one call of an agent. Its beginning goes to the log, and its end says why the call has failed. */
 final class AgentOutput {

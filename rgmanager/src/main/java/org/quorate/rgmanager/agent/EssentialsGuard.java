@@ -16,9 +16,9 @@ import org.quorate.config.xml.Element;
 import org.quorate.essential.Claim;
 import org.quorate.essential.Essential;
 import org.quorate.essential.Essentials;
-import org.quorate.essential.EssentialsSurvey;
+import org.quorate.essential.EssentialsLookup;
 import org.quorate.rgmanager.core.rule.AgentExit;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,7 @@ public final class EssentialsGuard implements AutoCloseable {
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final String node;
-    private final EssentialsSurvey survey;
+    private final EssentialsLookup survey;
     /** Where the agents keep their records. */
     private final Path records;
     private volatile Essentials essentials = Essentials.BY_NAME;
@@ -45,7 +45,7 @@ public final class EssentialsGuard implements AutoCloseable {
     private final Set<Claim> claims = new HashSet<>();
 
     /** Surveys a cluster.conf, which takes a limited time, and goes on doing so until it is closed. */
-    public EssentialsGuard(String node, EssentialsSurvey survey, Path runFolder, Element cluster) {
+    public EssentialsGuard(String node, EssentialsLookup survey, Path runFolder, Element cluster) {
         this.node = node;
         this.survey = survey;
         this.cluster = cluster;
@@ -58,7 +58,7 @@ public final class EssentialsGuard implements AutoCloseable {
     public synchronized void use(Element next) {
         cluster = next;
         claims.retainAll(essentials.found().keySet());
-        EssentialsSurvey.definitions(next).forEach(resource -> claims.addAll(EssentialsSurvey.claims(resource)));
+        EssentialsLookup.definitions(next).forEach(resource -> claims.addAll(EssentialsLookup.claims(resource)));
         refresh();
     }
 
@@ -158,7 +158,7 @@ public final class EssentialsGuard implements AutoCloseable {
     }
 
     /** Our agents record their mounts, and OCF's does not. */
-    private boolean mayHaveMounted(RunAgent call, EssentialsSurvey.MountState state) {
+    private boolean mayHaveMounted(RunAgent call, EssentialsLookup.MountState state) {
         return call.type().equals("ocf") ? state.asClaimed() : Files.exists(records.resolve(
                 call.type() + ".sh:" + call.name().replace("/", "%2F") + ".started"));
     }

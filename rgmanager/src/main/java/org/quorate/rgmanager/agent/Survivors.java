@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.process.AgentMark;
 import org.quorate.system.KilledProcesses;
 import org.quorate.system.KilledProcesses.Stuck;

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
@@ -151,10 +151,10 @@ public final class Services {
         leftBehind = new StartupRecovery(context, workers, records, agreement, emergency, part, handsOff);
     }
 
-    /** Prepares this manager for a rehearsal: it sends whole reports, which that replaces, and probes nothing. */
-    public Services rehearsing(PlacementMemory memory) {
+    /** Prepares this manager for a prediction: it sends whole reports, which that replaces, and probes nothing. */
+    public Services forPrediction(PlacementMemory memory) {
         reconciler.inherit(memory);
-        probes.rehearse();
+        probes.enterPrediction();
         agreement.reportWhole();
         return this;
     }
@@ -418,7 +418,7 @@ public final class Services {
         if (!replication.notified(ended.service()) && !probes.agentEnded(ended)) {
             workers.of(ended.service()).agentEnded(ended);
         }
-        // It may have been what another service's walk waits for.
+        // It may have been what another service's traversal waits for.
         context.calls().takeHeldUp().forEach(service -> workers.of(service).resume());
     }
 

@@ -10,8 +10,9 @@
  * {@code core.order} (what administrators ask for), {@code core.recovery} (what the cluster does by itself) and
  * {@code core.report} (what clients are told).
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs), {@code org.quorate.api.rgmanager} (records, requests),
- * {@code core.request} (what a request means), {@code core.agreement} (what all know), {@code core.tree} (walks).
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman} (epochs), {@code org.quorate.protocol.rgmanager} (records,
+ * requests), {@code core.request} (what a request means), {@code core.agreement} (what all know), {@code core.tree}
+ * (traversals).
  * <b>Must not know:</b> threads, clocks, files, sockets, processes, loggers; how locks are granted, agents run or
  * messages sent.
  *

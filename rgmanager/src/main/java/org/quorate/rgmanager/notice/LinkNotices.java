@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntPredicate;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Link;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Link;
 import org.quorate.rgmanager.core.central.CentralEvent;
 import org.quorate.rgmanager.core.central.ScriptVariables;
 

@@ -6,7 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** The handling of agent calls in rg_test. */
 @FunctionalInterface

@@ -2,25 +2,25 @@ package org.quorate.rgmanager.rgtest;
 
 import java.io.PrintStream;
 import org.quorate.rgmanager.core.change.Delta;
+import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceTree;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Operation;
 
 /** Prints the stops and starts that a configuration change would cause. */
 final class DeltaMode {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;
     private final PrintStream out;
-    private final Walker walker;
+    private final Traverser traverser;
 
     DeltaMode(ResourceConfiguration old, ResourceConfiguration now, PrintStream out) {
         this.old = old;
         this.now = now;
         this.out = out;
-        this.walker = new Walker(AgentCalls.inWords(out), out);
+        this.traverser = new Traverser(AgentCalls.inWords(out), out);
     }
 
     void run() throws InterruptedException {
@@ -53,9 +53,9 @@ final class DeltaMode {
                     + " was removed from the config, but I am not stopping it.");
             case DISABLE -> {
                 out.print("[kill] ");
-                walk(old.tree(), Operation.CONDITIONAL_STOP, root);
+                traverse(old.tree(), Operation.CONDITIONAL_STOP, root);
             }
-            case CONDITIONAL_STOP -> walk(old.tree(), Operation.CONDITIONAL_STOP, root);
+            case CONDITIONAL_STOP -> traverse(old.tree(), Operation.CONDITIONAL_STOP, root);
         }
     }
 
@@ -65,13 +65,13 @@ final class DeltaMode {
                     + " was added, but I am not initializing it");
             case INITIALIZE -> {
                 out.print("[init] ");
-                walk(now.tree(), Operation.STOP, root);
+                traverse(now.tree(), Operation.STOP, root);
             }
-            case CONDITIONAL_START -> walk(now.tree(), Operation.CONDITIONAL_START, root);
+            case CONDITIONAL_START -> traverse(now.tree(), Operation.CONDITIONAL_START, root);
         }
     }
 
-    private void walk(ResourceTree tree, Operation operation, TreeNode root) throws InterruptedException {
-        walker.walk(tree, operation, root.resource());
+    private void traverse(ResourceTree tree, Operation operation, TreeNode root) throws InterruptedException {
+        traverser.traverse(tree, operation, root.resource());
     }
 }

@@ -24,7 +24,7 @@ import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeListing;
-import org.quorate.rgmanager.whatif.ChangePreview;
+import org.quorate.rgmanager.prediction.ChangePreview;
 import org.quorate.system.Paths;
 import org.quorate.wording.Wording;
 

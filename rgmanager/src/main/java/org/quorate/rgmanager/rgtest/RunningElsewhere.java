@@ -3,9 +3,9 @@ package org.quorate.rgmanager.rgtest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanClient;
-import org.quorate.api.rgmanager.RgClient;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.rgmanager.RgClient;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 

@@ -3,24 +3,24 @@ package org.quorate.rgmanager.rgtest;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalResult;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.WalkResult;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** One operation on one resource, as the command line asks for it. */
 final class TestMode {
     private final ResourceConfiguration configuration;
     private final AgentCalls calls;
-    private final Walker walker;
+    private final Traverser traverser;
     private final PrintStream out;
     private final PrintStream err;
 
     TestMode(ResourceConfiguration configuration, AgentCalls calls, PrintStream out, PrintStream err) {
         this.configuration = configuration;
         this.calls = calls;
-        this.walker = new Walker(calls, out);
+        this.traverser = new Traverser(calls, out);
         this.out = out;
         this.err = err;
     }
@@ -54,7 +54,7 @@ final class TestMode {
 
     private int start(Resource resource, String name) throws InterruptedException {
         out.println("Starting " + name + "...");
-        if (walk(Operation.START, resource).success()) {
+        if (traverse(Operation.START, resource).success()) {
             out.println("Start of " + name + " complete");
             return RgTest.SUCCESS;
         }
@@ -64,7 +64,7 @@ final class TestMode {
 
     private int stop(Resource resource, String name) throws InterruptedException {
         out.println("Stopping " + name + "...");
-        if (walk(Operation.STOP, resource).success()) {
+        if (traverse(Operation.STOP, resource).success()) {
             out.println("Stop of " + name + " complete");
             return RgTest.SUCCESS;
         }
@@ -73,13 +73,13 @@ final class TestMode {
 
     private int status(Resource resource, String name) throws InterruptedException {
         out.println("Checking status of " + name + "...");
-        WalkResult result = walk(Operation.STATUS, resource);
+        TraversalResult result = traverse(Operation.STATUS, resource);
         out.println(result.success() ? "Status of " + name + " is good" : "Status check of " + name + " failed");
         return result.bits();
     }
 
-    private WalkResult walk(Operation operation, Resource resource) throws InterruptedException {
-        return walker.walk(configuration.tree(), operation, resource);
+    private TraversalResult traverse(Operation operation, Resource resource) throws InterruptedException {
+        return traverser.traverse(configuration.tree(), operation, resource);
     }
 
     private int migrate(Resource resource, String name, String target) throws InterruptedException {

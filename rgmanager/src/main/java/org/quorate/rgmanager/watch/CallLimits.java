@@ -3,14 +3,14 @@ package org.quorate.rgmanager.watch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.margin.Limit;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /**
  * The agents' calls of one configuration as margins know them, and their time limits. It reads only what never changes

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 

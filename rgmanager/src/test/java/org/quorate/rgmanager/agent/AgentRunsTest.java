@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 class AgentRunsTest {
     @TempDir

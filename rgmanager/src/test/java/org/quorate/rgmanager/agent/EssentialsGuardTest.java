@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
-import org.quorate.essential.EssentialsSurvey;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.essential.EssentialsLookup;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** On a made-up node 10.0.0.1. Its fstab has /var, and somebody has mounted /var/log. */
 class EssentialsGuardTest {
@@ -79,12 +79,12 @@ class EssentialsGuardTest {
     }
 
     private EssentialsGuard guard(Element cluster) {
-        return new EssentialsGuard("10.0.0.1", new EssentialsSurvey(root, _ -> List.of(), Duration.ZERO,
+        return new EssentialsGuard("10.0.0.1", new EssentialsLookup(root, _ -> List.of(), Duration.ZERO,
                 Optional.of("10.0.0.1")), root.resolve("run"), cluster);
     }
 
     private static String answer(EssentialsGuard guard, Element cluster, String action) {
-        var resource = EssentialsSurvey.definitions(cluster).toList().getLast();
+        var resource = EssentialsLookup.definitions(cluster).toList().getLast();
         var environment = new HashMap<>(Map.of("OCF_RESOURCE_TYPE", resource.attribute("type", "")));
         resource.attributes().forEach(one -> environment.put("OCF_RESKEY_" + one.name(), one.value()));
         var code = guard.answer(new RunAgent("service:s/r", "", resource.name(), resource.attribute("name", "r"),

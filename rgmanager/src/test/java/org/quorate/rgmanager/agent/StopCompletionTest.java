@@ -22,17 +22,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.AgentApi;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.state.ServicesEvent.ProcessExited;
-import org.quorate.rgmanager.core.walk.Tracking;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.Tracking;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.process.ResourceProcesses;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.system.Paths;
 import org.quorate.system.PlatformFaults;
 import org.quorate.system.ProcessSession;
+import org.quorate.testing.SourceTree;
 
 /** Sloppy init scripts with real processes, behind the real agent {@code script}. */
 @Tag("system")
@@ -62,7 +63,8 @@ class StopCompletionTest {
         var paths = new Paths(folder);
         members = ResourceProcesses.open(paths);
         watches = new MainProcesses(folder.resolve("notes"), members::oldest, exits::add);
-        runs = new AgentRuns(Path.of("src/main/agents"), folder.resolve("out"), Optional.empty(), Freezes.NONE,
+        runs = new AgentRuns(SourceTree.at("agents/scripts/src/main/sh"), folder.resolve("out"), Optional.empty(),
+                Freezes.NONE,
                 Optional.of(members));
         assumeTrue(Files.notExists(paths.runFolder().resolve(PlatformFaults.NO_CONTROL_GROUPS)),
                 "needs root, with the right to create control groups");

@@ -6,19 +6,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.xml.Element;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.Xml;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** A service with a resource whose agent only some members have. */
 class AbsentAgentTest {

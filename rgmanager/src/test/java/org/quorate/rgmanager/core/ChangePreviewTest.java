@@ -8,14 +8,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceChange;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.Preview;
+import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.tree.Agents;
 import org.quorate.rgmanager.core.tree.Xml;
-import org.quorate.rgmanager.whatif.ChangePreview;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.Preview;
+import org.quorate.rgmanager.prediction.ChangePreview;
 
 class ChangePreviewTest {
     private static final String DOMAINS = """

@@ -8,10 +8,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.Touched;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.time.Moment;
 
 /** The wait of a command for the services that its change touches, in both modes of processing. */

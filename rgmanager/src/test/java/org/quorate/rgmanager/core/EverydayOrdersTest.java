@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.FREEZE;
-import static org.quorate.api.rgmanager.ServiceResult.FROZEN;
-import static org.quorate.api.rgmanager.ServiceResult.INVALID;
-import static org.quorate.api.rgmanager.ServiceResult.NO_NODE;
-import static org.quorate.api.rgmanager.ServiceResult.NO_SERVICE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.FREEZE;
+import static org.quorate.protocol.rgmanager.ServiceResult.FROZEN;
+import static org.quorate.protocol.rgmanager.ServiceResult.INVALID;
+import static org.quorate.protocol.rgmanager.ServiceResult.NO_NODE;
+import static org.quorate.protocol.rgmanager.ServiceResult.NO_SERVICE;
 
 import java.time.Duration;
 import java.util.List;
@@ -15,13 +15,13 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceOrder.Ban;
-import org.quorate.api.rgmanager.ServiceOrder.LiftBan;
-import org.quorate.api.rgmanager.ServiceOrder.ResetFailures;
-import org.quorate.api.rgmanager.ServiceOrder.RestartResource;
-import org.quorate.api.rgmanager.ServiceOrder.SetManaged;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceOrder.Ban;
+import org.quorate.protocol.rgmanager.ServiceOrder.LiftBan;
+import org.quorate.protocol.rgmanager.ServiceOrder.ResetFailures;
+import org.quorate.protocol.rgmanager.ServiceOrder.RestartResource;
+import org.quorate.protocol.rgmanager.ServiceOrder.SetManaged;
+import org.quorate.protocol.rgmanager.ServiceResult;
 
 /** What holds for all orders that RHCS does not have, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")

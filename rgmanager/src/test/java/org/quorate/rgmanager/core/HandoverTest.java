@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
 
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A service moves from n1 to n2, which has queued for its locks. Each case begins in the middle of the stop. */

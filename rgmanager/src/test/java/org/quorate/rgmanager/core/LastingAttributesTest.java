@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.FORCE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.FORCE;
 
 import java.time.Duration;
 import java.util.ArrayList;

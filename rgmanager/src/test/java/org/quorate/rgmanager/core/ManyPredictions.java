@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.quorate.prediction.Fate;
+import org.quorate.prediction.model.ServiceModel;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
-import org.quorate.rgmanager.whatif.ServiceForecast;
-import org.quorate.whatif.Fate;
-import org.quorate.whatif.model.ServiceModel;
+import org.quorate.rgmanager.prediction.ServicePrediction;
 
 /** The steps that {@code quorate check} takes to predict the failure of each of three nodes with many services. */
 public record ManyPredictions(int services) implements Supplier<Map<String, Long>> {
@@ -26,7 +26,7 @@ public record ManyPredictions(int services) implements Supplier<Map<String, Long
                 .collect(Collectors.joining()));
         long began = StepCounter.steps();
         var forecast = StepCounter.count(
-                () -> new ServiceForecast(configuration, ManagerSnapshot.NONE, Optional.empty(), Map.of()));
+                () -> new ServicePrediction(configuration, ManagerSnapshot.NONE, Optional.empty(), Map.of()));
         long started = StepCounter.steps();
         long moved = 0;
         for (int node = 1; node <= NODES; node++) {

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 
 /** A VM was on its way, and nobody is left who knows. Its second lock tells where it may be. */
 class MigrationLockTest {

@@ -1,12 +1,12 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
 import static org.quorate.rgmanager.core.JobCluster.CENTRAL;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A healthy service is to move while a node that cannot be fenced may have mastered its locks. */

@@ -13,19 +13,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceChange;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.prediction.NodePlan;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.Preview;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
-import org.quorate.rgmanager.whatif.ColdStartPreview;
-import org.quorate.rgmanager.whatif.NodePreview;
-import org.quorate.rgmanager.whatif.OldDefinitions;
-import org.quorate.whatif.NodePlan;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.Prediction;
-import org.quorate.whatif.Preview;
+import org.quorate.rgmanager.prediction.ColdStartPreview;
+import org.quorate.rgmanager.prediction.NodePreview;
+import org.quorate.rgmanager.prediction.OldDefinitions;
+import org.quorate.votes.PredictionVotes;
 
 /** Previews of starting and stopping nodes, beside what then happens. web and db run on n1, and shop on n2. */
 @ParameterizedClass(name = "central {0}")
@@ -33,8 +33,8 @@ import org.quorate.whatif.Preview;
 class NodePreviewTest extends OrderCases {
     private static final String SHOP = """
             <service name="shop" depend="service:web" apart="web" domain="first"><script name="shop"/></service>""";
-    private static final Prediction.Votes QUORATE = new Prediction.Votes(true, 2, 2);
-    private static final Prediction.Votes INQUORATE = new Prediction.Votes(false, 1, 2);
+    private static final PredictionVotes QUORATE = new PredictionVotes(true, 2, 2);
+    private static final PredictionVotes INQUORATE = new PredictionVotes(false, 1, 2);
 
     NodePreviewTest(boolean central) {
         super(central);

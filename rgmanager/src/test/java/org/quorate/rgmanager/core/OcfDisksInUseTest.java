@@ -1,16 +1,16 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceResult.SUCCESS;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.rgmanager.core.rule.AgentExit;
 
 /** The monitor of an OCF agent misses a disk that is in use in another way. The service runs on n1. */

@@ -1,9 +1,9 @@
 package org.quorate.rgmanager.core;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import org.junit.jupiter.params.Parameter;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.rule.AgentExit;
 
 /** Three nodes with one service, whose probes a test can make succeed on any node. */

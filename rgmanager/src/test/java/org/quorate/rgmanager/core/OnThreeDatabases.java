@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
 
 import java.util.List;
 import java.util.Map;
-import org.quorate.api.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.Instance;
 
 /** A database on three nodes with an address on its primary. n1 has the best score, then n2. */
 abstract class OnThreeDatabases {

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceResult.FAILURE;
-import static org.quorate.api.rgmanager.ServiceResult.INVALID;
-import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceResult.FAILURE;
+import static org.quorate.protocol.rgmanager.ServiceResult.INVALID;
+import static org.quorate.protocol.rgmanager.ServiceResult.SUCCESS;
 
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.whatif.Plan;
+import org.quorate.prediction.Plan;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 
 /** The ways to overrule the finding of a probe: by an order, and in cluster.conf. */
 @ParameterizedClass(name = "central processing: {0}")

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A failback that cannot be made at once is made later. Each case begins on n2, while the preferred n1 is away. */

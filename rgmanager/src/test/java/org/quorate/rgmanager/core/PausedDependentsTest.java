@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.Preview.Hazard;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.Preview.Hazard;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /** The previews of orders to db while web is paused. All run on n1, and app depends on db. */
 class PausedDependentsTest extends OrderCases {

@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceChange;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.rgmanager.whatif.ServiceForecast;
-import org.quorate.whatif.Outcome;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.Preview;
-import org.quorate.whatif.Supervision;
-import org.quorate.whatif.model.ServiceModel;
+import org.quorate.prediction.Outcome;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.Preview;
+import org.quorate.prediction.Supervision;
+import org.quorate.prediction.model.ServiceModel;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.rgmanager.prediction.ServicePrediction;
 
 /** Predictions about hands-off nodes, frozen services and single resources. a and db run on n1, and b on n2. */
 class PredictedPausesTest {
@@ -64,7 +64,7 @@ class PredictedPausesTest {
     }
 
     private List<Outcome> predict(ServiceModel.Loss loss) {
-        return new ServiceForecast(cluster.world.configuration(),
+        return new ServicePrediction(cluster.world.configuration(),
                 ServiceWorld.snapshotIn(cluster.ask(new RgRequest.SnapshotQuery())), Optional.empty(), Map.of())
                 .after(loss);
     }

@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.io.IOException;
 import java.util.List;
@@ -16,20 +16,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.prediction.Outcome;
+import org.quorate.prediction.Remark;
+import org.quorate.prediction.model.ServiceModel;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
-import org.quorate.rgmanager.whatif.ServiceForecast;
+import org.quorate.rgmanager.prediction.ServicePrediction;
 import org.quorate.testing.Sample;
 import org.quorate.time.Chance;
-import org.quorate.whatif.Outcome;
-import org.quorate.whatif.Remark;
-import org.quorate.whatif.model.ServiceModel;
 import org.quorate.wire.Cbor;
 
 /** Predictions from the snapshots of simulated clusters, and what those clusters then do. */
@@ -78,7 +78,7 @@ class PredictedServicesTest {
     }
 
     private List<Outcome> predict(ServiceModel.Loss loss, Optional<ServiceConfiguration> draft) throws IOException {
-        return new ServiceForecast(cluster.world.configuration(), Cbor.read(snapshot(), ManagerSnapshot.class), draft,
+        return new ServicePrediction(cluster.world.configuration(), Cbor.read(snapshot(), ManagerSnapshot.class), draft,
                 lacking).after(loss);
     }
 
@@ -271,7 +271,7 @@ class PredictedServicesTest {
 
     @Test
     void placesAThousandServices() {
-        var outcomes = new ServiceForecast(Fixture.configuration(3, ManyServices.text(1000)), ManagerSnapshot.NONE,
+        var outcomes = new ServicePrediction(Fixture.configuration(3, ManyServices.text(1000)), ManagerSnapshot.NONE,
                 Optional.empty(), lacking).after(lossOf("n1"));
         assertThat(outcomes).hasSize(1000).allMatch(one -> !one.to().isEmpty() && !one.to().contains("n1"));
     }

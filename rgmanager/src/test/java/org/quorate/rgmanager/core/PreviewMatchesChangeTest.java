@@ -14,15 +14,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.rgmanager.ResourceChange.Deed;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ResourceChange.Deed;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceChange;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.Agents;
 import org.quorate.rgmanager.core.tree.Xml;
-import org.quorate.rgmanager.whatif.ChangePreview;
+import org.quorate.rgmanager.prediction.ChangePreview;
 import org.quorate.testing.Sample;
 
 /** A change of configuration does exactly what was foretold of it: no agent more, no agent less. */

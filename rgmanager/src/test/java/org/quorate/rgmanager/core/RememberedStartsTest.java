@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.FREEZE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceRequest.UNFREEZE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.FREEZE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceRequest.UNFREEZE;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.prediction.Preview;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.rgmanager.core.attribute.Sightings;
-import org.quorate.whatif.Preview;
 
 /** A node on which a start has failed is tried last, until something says that it may work. */
 @ParameterizedClass(name = "central processing: {0}")

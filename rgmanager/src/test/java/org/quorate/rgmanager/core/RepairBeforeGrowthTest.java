@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /** An update gives a running service an address that a frozen service still has on another node. */
 class RepairBeforeGrowthTest {

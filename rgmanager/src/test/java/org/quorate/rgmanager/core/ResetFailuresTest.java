@@ -1,16 +1,16 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceResult.SUCCESS;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceResult.SUCCESS;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceOrder.ResetFailures;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceOrder.ResetFailures;
+import org.quorate.protocol.rgmanager.ServiceState;
 
 /** The order that forgets failures, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")

@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceResult.FAILURE;
-import static org.quorate.api.rgmanager.ServiceResult.INVALID;
+import static org.quorate.protocol.rgmanager.ServiceResult.FAILURE;
+import static org.quorate.protocol.rgmanager.ServiceResult.INVALID;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.ServiceOrder.Ban;
-import org.quorate.api.rgmanager.ServiceOrder.LiftBan;
-import org.quorate.api.rgmanager.ServiceOrder.RestartResource;
-import org.quorate.api.rgmanager.ServiceOrder.SetManaged;
+import org.quorate.protocol.rgmanager.ServiceOrder.Ban;
+import org.quorate.protocol.rgmanager.ServiceOrder.LiftBan;
+import org.quorate.protocol.rgmanager.ServiceOrder.RestartResource;
+import org.quorate.protocol.rgmanager.ServiceOrder.SetManaged;
 
 /** Orders that restart or unmanage one resource, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")

@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.Instance;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.prediction.Plan;
+import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.whatif.Plan;
 
 /** A change to the instances of a database on three nodes. n1 is the primary, and n2 the best replica. */
 class RollingRestartTest {

@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_USER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_USER;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,9 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** The stops that nobody has ordered leave alone what the cluster has not started. */

@@ -1,9 +1,9 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
 
 import java.time.Duration;
 import java.util.List;
@@ -19,21 +19,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.prediction.Fate;
+import org.quorate.prediction.Outcome;
+import org.quorate.prediction.Plan;
+import org.quorate.prediction.model.ServiceModel;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.rgmanager.whatif.ChangePreview;
-import org.quorate.rgmanager.whatif.ServiceForecast;
-import org.quorate.whatif.Fate;
-import org.quorate.whatif.Outcome;
-import org.quorate.whatif.Plan;
-import org.quorate.whatif.model.ServiceModel;
+import org.quorate.rgmanager.prediction.ChangePreview;
+import org.quorate.rgmanager.prediction.ServicePrediction;
 import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.internal.Sighting;
 
@@ -256,7 +256,7 @@ class StartRuleTest {
     }
 
     private List<Outcome> withoutNode3(ManagerSnapshot state) {
-        return new ServiceForecast(cluster.world.configuration(), state, Optional.empty(), Map.of())
+        return new ServicePrediction(cluster.world.configuration(), state, Optional.empty(), Map.of())
                 .after(new ServiceModel.Loss(List.of("n3"), List.of(), true, false));
     }
 

@@ -1,12 +1,12 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 import static org.quorate.rgmanager.core.JobCluster.CENTRAL;
 import static org.quorate.rgmanager.core.JobCluster.JOB;
 
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
 /** A stop fails with {@code stop_failure}. The world fails any start beside what still runs. */

@@ -8,17 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Victim;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.placement.PlacementMemory;
@@ -31,7 +31,7 @@ class TakingOverTest {
 
     private final Services manager = new Services(1,
             Fixture.configuration(2, "<service name=\"a\"><ip address=\"10.0.0.1\"/></service>"), Moment.START, 1000)
-            .rehearsing(PlacementMemory.NONE);
+            .forPrediction(PlacementMemory.NONE);
     private final List<ServicesEffect> effects = new ArrayList<>();
 
     @Test

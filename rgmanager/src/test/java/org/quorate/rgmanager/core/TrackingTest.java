@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
 
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.rgmanager.core.walk.Tracking;
+import org.quorate.rgmanager.core.traversal.Tracking;
 
 /** What the core tells the shell about the processes of a stop. */
 class TrackingTest extends OnProbedCluster {

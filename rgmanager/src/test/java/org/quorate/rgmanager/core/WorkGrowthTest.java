@@ -30,7 +30,7 @@ class WorkGrowthTest {
                         many.get(stage)).isBetween(5.0, MOST_GROWTH)));
     }
 
-    /** The three failures take 2.2 times the steps of a start. A second rehearsal of each would double that. */
+    /** The three failures take 2.2 times the steps of a start. A second prediction of each would double that. */
     @Test
     void predictingAllFailuresCostsAFewStarts() throws ReflectiveOperationException {
         var few = steps(ManyPredictions.class, 100);

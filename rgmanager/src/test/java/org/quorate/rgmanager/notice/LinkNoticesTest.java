@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.Link;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Link;
 
 class LinkNoticesTest {
     /** One character for link 1 to each node: {@code +} is up, {@code -} down, {@code ?} unknown. */

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.rgmanager.agent.HungStorage;
 import org.quorate.rgmanager.core.state.ServicesEffect.Notify;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 import org.quorate.rgmanager.core.trigger.Recipient;
+import org.quorate.testing.HungStorage;
 
 /** Real programs that are told of events, well behaved and not. */
 class NotifierTest {

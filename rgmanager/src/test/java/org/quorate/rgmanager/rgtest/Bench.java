@@ -15,16 +15,16 @@ import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.rule.Diagnostic;
 import org.quorate.rgmanager.core.rule.ResourceRules;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeListing;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.tree.Xml;
 import org.quorate.rgmanager.core.trigger.EventTriggers;
-import org.quorate.rgmanager.core.walk.CheckSlots;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.time.Moment;
 
 /** Agents and configurations in a few words, and what is asked of them. */
@@ -132,7 +132,7 @@ final class Bench {
             case "delta" -> delta("=== Operations (down-phase) ===");
             case "marks" -> delta("=== Old Resource Tree ===").stream()
                     .takeWhile(l -> !l.startsWith("=== Operations")).toList();
-            default -> walk(Operation.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1], words[2]);
+            default -> traverse(Operation.valueOf(words[0].toUpperCase(Locale.ROOT)), words[1], words[2]);
         };
     }
 
@@ -181,29 +181,29 @@ final class Bench {
                 .map(String::strip).filter(l -> !l.endsWith(";")).toList();
     }
 
-    private List<String> walk(Operation operation, String type, String name) {
+    private List<String> traverse(Operation operation, String type, String name) {
         List<String> lines = new ArrayList<>();
         var resource = configuration().resources().refer(type, name).orElseThrow();
-        TreeWalk walk = TreeWalk.of(configuration().tree(), operation, resource, CheckSlots.unlimited());
-        WalkStep step = walk.next(moment());
+        TreeTraversal traversal = TreeTraversal.of(configuration().tree(), operation, resource, CheckSlots.unlimited());
+        TraversalStep step = traversal.next(moment());
         while (true) {
             switch (step) {
-                case WalkStep.RunAgent run -> {
+                case TraversalStep.RunAgent run -> {
                     lines.add(run.operation() + (run.depth() > 0 ? ":" + run.depth() : "") + " " + run.type() + ":"
                             + run.name());
                     int exitCode = exitCodes.getOrDefault(run.operation() + " " + run.type() + ":" + run.name(), 0);
-                    step = walk.on(new WalkStep.OperationEnded(run.node(), exitCode), moment());
+                    step = traversal.on(new TraversalStep.OperationEnded(run.node(), exitCode), moment());
                 }
-                case WalkStep.Announce(var line) -> {
+                case TraversalStep.Announce(var line) -> {
                     lines.add(line);
-                    step = walk.next(moment());
+                    step = traversal.next(moment());
                 }
-                case WalkStep.Complain(var line) -> {
+                case TraversalStep.Complain(var line) -> {
                     lines.add(line);
-                    step = walk.next(moment());
+                    step = traversal.next(moment());
                 }
-                case WalkStep.Wait(var held) -> throw new IllegalStateException(held);
-                case WalkStep.Finished(var result) -> {
+                case TraversalStep.Wait(var held) -> throw new IllegalStateException(held);
+                case TraversalStep.Finished(var result) -> {
                     lines.add("= " + result.bits());
                     return lines;
                 }

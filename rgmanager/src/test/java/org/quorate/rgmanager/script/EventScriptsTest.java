@@ -9,9 +9,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.rgmanager.agent.HungStorage;
 import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
+import org.quorate.testing.HungStorage;
 
 class EventScriptsTest {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();

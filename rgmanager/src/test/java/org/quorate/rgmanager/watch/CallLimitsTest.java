@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.margin.Limit;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.Fixture;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 class CallLimitsTest {
     private static final ServiceName WEB = new ServiceName("service:web");

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.time.Moment;
 
 class RunningChecksTest {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import org.quorate.api.ccs.KeyState;
-import org.quorate.api.ccs.KeyStep;
-import org.quorate.api.ccs.KeyStep.Action;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.protocol.ccs.KeyState;
+import org.quorate.protocol.ccs.KeyStep;
+import org.quorate.protocol.ccs.KeyStep.Action;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Refused;
 
 /**

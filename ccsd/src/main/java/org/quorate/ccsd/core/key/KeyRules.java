@@ -2,8 +2,8 @@ package org.quorate.ccsd.core.key;
 
 import java.util.Collection;
 import java.util.Optional;
-import org.quorate.api.ccs.KeyState;
-import org.quorate.api.ccs.KeyStep;
+import org.quorate.protocol.ccs.KeyState;
+import org.quorate.protocol.ccs.KeyStep;
 
 /** The effect of a step on one node's keys. Steps may come late, twice, or from several commands at once. */
 public final class KeyRules {

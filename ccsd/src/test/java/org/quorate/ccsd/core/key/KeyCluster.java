@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.ccs.KeyState;
-import org.quorate.api.ccs.KeyStep;
-import org.quorate.api.ccs.KeyStep.Action;
+import org.quorate.protocol.ccs.KeyState;
+import org.quorate.protocol.ccs.KeyStep;
+import org.quorate.protocol.ccs.KeyStep.Action;
 
 /** Five nodes whose requests arrive one at a time in a seeded order, so that a fault fits between any two. */
 final class KeyCluster {

@@ -1,10 +1,10 @@
 package org.quorate.cman.core.decision;
 
 import java.util.List;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.protocol.cman.Takeover;
 
 /**
  * Rule 8: when rule 3 may be skipped, and which takeovers are forbidden in return. A takeover is safe because the

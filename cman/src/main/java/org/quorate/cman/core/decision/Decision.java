@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
@@ -19,6 +18,7 @@ import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.Takeover;
 
 /** The rules, applied to the reports of one exchange. */
 public final class Decision {

@@ -3,10 +3,10 @@ package org.quorate.cman.core.decision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.RecordNotes;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.internal.Keepers;
 
 /** The notes of the next record. */

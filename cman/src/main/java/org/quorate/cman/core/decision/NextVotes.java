@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 import org.quorate.wire.internal.DiskGroups;
 import org.quorate.wire.internal.Keepers;
 

@@ -1,8 +1,8 @@
 package org.quorate.cman.core.decision;
 
 import java.util.List;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.internal.Exclusion;
 
 /**

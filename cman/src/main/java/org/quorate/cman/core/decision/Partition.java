@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.Fencing;
 import org.quorate.cman.core.message.NodeReport;
@@ -22,6 +20,8 @@ import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.Voter;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 
 /** The members of an exchange, and what they know together. */
 final class Partition {

@@ -4,22 +4,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.quorum.Admission;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.whatif.Prediction;
-import org.quorate.whatif.model.Voters;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.votes.PredictionVotes;
+import org.quorate.votes.Voters;
 
 /** A supposed cluster, each of whose steps is a {@link Decision}. */
-record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean takingOver) implements Voters {
+record SupposedCluster(SupposedReports reports, PredictionVotes votes, boolean takingOver) implements Voters {
     static SupposedCluster decided(SupposedReports reports) {
         var agreement = Decision.of(Admission.of(reports.all()));
         var quorum = agreement.tally().quorum();
         return new SupposedCluster(agreement.record().map(reports::keeping).orElse(reports),
-                new Prediction.Votes(agreement.quorate(), quorum.present(), quorum.needed()),
+                new PredictionVotes(agreement.quorate(), quorum.present(), quorum.needed()),
                 agreement.progress().underWay());
     }
 
@@ -45,11 +45,11 @@ record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean 
     }
 
     @Override
-    public Optional<Prediction.Votes> proposed(ClusterConfig next) {
+    public Optional<PredictionVotes> proposed(ClusterConfig next) {
         return reports.history().last().filter(_ -> votes.quorate()).map(last -> {
             var partition = new Partition(reports.reading(next).all());
             var quorum = Tallies.quorate(partition, NextVotes.wanted(last, partition)).quorum();
-            return new Prediction.Votes(quorum.present() >= quorum.needed(), quorum.present(), quorum.needed());
+            return new PredictionVotes(quorum.present() >= quorum.needed(), quorum.present(), quorum.needed());
         });
     }
 
@@ -84,10 +84,10 @@ record SupposedCluster(SupposedReports reports, Prediction.Votes votes, boolean 
     /** Members may have enough votes and still wait, as for nodes that may be running. No failure ends that. */
     private SupposedCluster then(SupposedReports next) {
         if (next.members().isEmpty()) {
-            return new SupposedCluster(next, new Prediction.Votes(false, 0, votes.needed()), false);
+            return new SupposedCluster(next, new PredictionVotes(false, 0, votes.needed()), false);
         }
         var decided = decided(next);
         return votes.quorate() ? decided : new SupposedCluster(next,
-                new Prediction.Votes(false, decided.votes.present(), votes.needed()), false);
+                new PredictionVotes(false, decided.votes.present(), votes.needed()), false);
     }
 }

@@ -2,17 +2,17 @@ package org.quorate.cman.core.decision;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanReply;
-import org.quorate.api.cman.CmanRequest;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.cman.core.voting.VotingText;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.whatif.Prediction;
-import org.quorate.whatif.model.QuorumModel;
-import org.quorate.whatif.model.Voters;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.votes.PredictionVotes;
+import org.quorate.votes.QuorumModel;
+import org.quorate.votes.Voters;
 
 /** The voting rules as predictions use them. cmand itself never does. */
 public final class SupposedClusters implements QuorumModel {
@@ -38,7 +38,7 @@ public final class SupposedClusters implements QuorumModel {
         var reports = VotingText.parse(records).flatMap(VotingHistory::last).map(last -> blank.keeping(
                 new VotingRecord(last.number(), last.votes(), blank.all().stream().map(NodeReport::start).toList(),
                         last.victims(), last.watchdogs()))).orElse(blank);
-        return new SupposedCluster(reports, new Prediction.Votes(epoch.quorate(), epoch.votes(), epoch.quorum()),
+        return new SupposedCluster(reports, new PredictionVotes(epoch.quorate(), epoch.votes(), epoch.quorum()),
                 epoch.takeover().underWay());
     }
 }

@@ -3,8 +3,6 @@ package org.quorate.cman.core.decision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
@@ -17,6 +15,8 @@ import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The reports of members that have been running together, and have no news.

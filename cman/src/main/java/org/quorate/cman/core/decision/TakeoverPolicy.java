@@ -1,8 +1,8 @@
 package org.quorate.cman.core.decision;
 
 import java.util.Map;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 
 /**
  * Which partition should take over. {@link ColdStartRule} has the last word, so the only harm of a wrong choice here is

@@ -3,12 +3,12 @@ package org.quorate.cman.core.decision;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.TakeoverState;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 
 /** Rule 5: all other nodes must have been off at the same time. */
 final class Takeovers {

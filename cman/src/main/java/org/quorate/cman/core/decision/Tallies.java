@@ -2,13 +2,13 @@ package org.quorate.cman.core.decision;
 
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.quorum.Quorum;
 import org.quorate.cman.core.quorum.QuorumWait;
 import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.VoteTable;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 
 /** The figures that the daemons and commands get for an epoch. */
 final class Tallies {

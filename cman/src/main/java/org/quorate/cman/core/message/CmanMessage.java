@@ -1,8 +1,8 @@
 package org.quorate.cman.core.message;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.peer.Digest;
 import org.quorate.wire.pulse.SilentDaemon;
 import org.quorate.wire.pulse.WatchedDaemon;

@@ -1,7 +1,7 @@
 package org.quorate.cman.core.message;
 
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**

@@ -1,8 +1,8 @@
 package org.quorate.cman.core.message;
 
 import java.time.Duration;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.voting.Holder;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.Positional;
 
 /**

@@ -4,11 +4,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.Voter;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * A member's report about itself in an exchange: all that epochs are computed from.

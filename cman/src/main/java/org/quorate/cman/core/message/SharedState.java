@@ -1,9 +1,9 @@
 package org.quorate.cman.core.message;
 
 import java.util.List;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.protocol.cman.NodeName;
 
 /** The parts of a report that grow with the number of nodes. The members of one epoch hold the same. */
 public record SharedState(List<Start> lastMembers, List<FailureRecord> standings, VotingHistory history,

@@ -1,9 +1,9 @@
 package org.quorate.cman.core.message;
 
 import java.util.List;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.Start;
+import org.quorate.protocol.cman.Takeover;
 import org.quorate.wire.Positional;
 
 /**

@@ -1,6 +1,6 @@
 package org.quorate.cman.core.message;
 
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.wire.Positional;
 
 /**

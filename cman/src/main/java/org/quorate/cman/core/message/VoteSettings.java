@@ -2,7 +2,7 @@ package org.quorate.cman.core.message;
 
 import java.util.Collection;
 import java.util.List;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.quorum.RejectedPeer.Remedy;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * Which peers of a view are nodes of this cluster. All that complete the exchange judge alike, so that one who is

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.VoteSettings;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The membership settings of one version of cluster.conf.

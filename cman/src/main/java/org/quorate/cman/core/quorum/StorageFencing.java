@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The fence methods of cluster.conf that cut a node off and leave it running.

@@ -1,7 +1,7 @@
 package org.quorate.cman.core.quorum;
 
 import java.util.SortedMap;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The votes of an epoch, as the daemons and commands see them.

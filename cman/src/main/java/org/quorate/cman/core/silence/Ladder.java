@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.pulse.SilentDaemon;
 import org.quorate.wire.pulse.SilentDaemon.Remedy;
 import org.quorate.wire.pulse.WatchedDaemon;

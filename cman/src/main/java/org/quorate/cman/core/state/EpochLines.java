@@ -2,11 +2,11 @@ package org.quorate.cman.core.state;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Victim;
 import org.quorate.cman.core.message.FailureRecord;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.quorum.Tally;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Victim;
 
 /** The log lines about an epoch and its victims. */
 final class EpochLines {

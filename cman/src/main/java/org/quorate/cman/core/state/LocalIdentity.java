@@ -1,11 +1,11 @@
 package org.quorate.cman.core.state;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The identity of this cmand, fixed for its lifetime.

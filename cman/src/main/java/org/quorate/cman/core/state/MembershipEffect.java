@@ -2,8 +2,6 @@ package org.quorate.cman.core.state;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.CmanEvent;
-import org.quorate.api.cman.CmanReply;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.voting.VotingHistory;
@@ -11,6 +9,8 @@ import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.GaveUp.Ground;
+import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanReply;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 import org.quorate.wire.pulse.WatchedDaemon;

@@ -2,13 +2,13 @@ package org.quorate.cman.core.state;
 
 import java.time.Duration;
 import java.util.List;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.EpochId;
 import org.quorate.cman.core.message.Peer;
 import org.quorate.cman.core.message.ViewId;
 import org.quorate.cman.core.quorum.Settings;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
 
 /** An input to the membership core. */
 public sealed interface MembershipEvent {

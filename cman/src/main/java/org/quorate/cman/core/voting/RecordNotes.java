@@ -1,7 +1,7 @@
 package org.quorate.cman.core.voting;
 
 import java.util.List;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
 import org.quorate.wire.internal.Keepers;
 

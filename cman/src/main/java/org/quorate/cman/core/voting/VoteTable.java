@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**

@@ -1,6 +1,6 @@
 package org.quorate.cman.core.voting;
 
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * A member of an exchange, as the rules see it.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
 
 /**

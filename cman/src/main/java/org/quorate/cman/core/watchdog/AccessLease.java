@@ -3,12 +3,12 @@ package org.quorate.cman.core.watchdog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.AccessGuard;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

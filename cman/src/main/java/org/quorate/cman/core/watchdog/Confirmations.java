@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.message.NodeReport;
@@ -16,6 +15,7 @@ import org.quorate.cman.core.state.LocalMember;
 import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**

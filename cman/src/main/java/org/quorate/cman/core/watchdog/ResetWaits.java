@@ -9,10 +9,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.api.cman.CmanRequest;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.decision.Agreement;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.message.Peer;
@@ -25,6 +21,10 @@ import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.config.WatchdogConfig;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.Takeover;
 import org.quorate.time.Moment;
 
 /**

@@ -2,10 +2,10 @@ package org.quorate.cman.core.watchdog;
 
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The nodes that all recent records of one participant have had as members. The history alone cannot tell, because a

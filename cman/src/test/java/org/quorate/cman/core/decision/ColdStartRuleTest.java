@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.Takeover;
+import org.quorate.protocol.cman.Takeover;
 
 /** Who goes on cold, and who may take over in return. {@link Exchange} explains the columns. */
 class ColdStartRuleTest {

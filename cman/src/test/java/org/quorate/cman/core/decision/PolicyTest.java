@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.Takeover;
 import org.quorate.cman.core.message.VoteChange;
+import org.quorate.protocol.cman.Takeover;
 
 /** Who may take over, and what the next votes are. {@link Exchange} explains the columns. */
 class PolicyTest {

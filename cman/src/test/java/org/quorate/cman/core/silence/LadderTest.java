@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.pulse.SilentDaemon;
 import org.quorate.wire.pulse.WatchedDaemon;
 

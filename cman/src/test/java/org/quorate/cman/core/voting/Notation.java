@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * Records as the tables write them: NUMBER:VOTES:MEMBERS[:VICTIMS], after a ? while pending. The nodes are a, b, c and

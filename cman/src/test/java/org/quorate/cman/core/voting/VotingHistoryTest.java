@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeName;
 
 /** Rules 1 to 4, with records in {@link Notation}. */
 class VotingHistoryTest {

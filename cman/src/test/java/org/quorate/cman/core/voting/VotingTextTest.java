@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.internal.Keepers;
 
 class VotingTextTest {

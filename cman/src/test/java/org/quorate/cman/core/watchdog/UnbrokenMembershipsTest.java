@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.cman.core.message.CmanMessage;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 class UnbrokenMembershipsTest {
     /** Each history is a list of records, given by number and members. Node a asks about record 5. */

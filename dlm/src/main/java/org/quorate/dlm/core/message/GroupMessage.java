@@ -1,7 +1,7 @@
 package org.quorate.dlm.core.message;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * An ordered message between dlmds, sent through cmand: it reaches a node also where the connections

@@ -2,13 +2,13 @@ package org.quorate.dlm.core.message;
 
 import java.util.List;
 import java.util.SortedSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.range.RangeMessage;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * What dlmds say to each other. Each message belongs to one epoch; between two nodes the messages of an epoch come in

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Names about which nobody left can say that no victim masters them: their directory node is gone.

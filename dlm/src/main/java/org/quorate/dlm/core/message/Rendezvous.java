@@ -1,8 +1,8 @@
 package org.quorate.dlm.core.message;
 
 import java.util.Collection;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * Which node keeps the directory entry of a resource: the one with the highest score for it. A node that comes or goes

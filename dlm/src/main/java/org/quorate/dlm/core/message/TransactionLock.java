@@ -1,9 +1,9 @@
 package org.quorate.dlm.core.message;
 
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A granted or queued lock as deadlock detection sees it.

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockMode;
+import org.quorate.protocol.cman.NodeId;
 
 /** The three queues of a resource, and whether a lock can be granted as they stand. */
 final class GrantRule {

@@ -1,6 +1,6 @@
 package org.quorate.dlm.core.queue;
 
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A lock, in the whole cluster.

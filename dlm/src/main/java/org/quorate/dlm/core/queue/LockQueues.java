@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply.Completed;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
@@ -18,6 +17,7 @@ import org.quorate.dlm.core.message.HeldLock;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.StoredValue;
 import org.quorate.dlm.core.queue.GrantRule.Queue;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * One resource on its master: who has it, who wants to change its mode, who waits, and what its value block holds.

@@ -1,11 +1,11 @@
 package org.quorate.dlm.core.queue;
 
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
+import org.quorate.protocol.cman.NodeId;
 
 /** A lock as the resource's master knows it. Belongs to its {@link LockQueues}. */
 public final class MasterCopy {

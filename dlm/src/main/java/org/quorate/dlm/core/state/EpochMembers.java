@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.dlm.core.message.BaseEpoch;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * The dlmds of an epoch.

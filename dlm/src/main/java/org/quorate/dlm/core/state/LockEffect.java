@@ -1,14 +1,14 @@
 package org.quorate.dlm.core.state;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.api.dlm.DlmEvent;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.core.message.TransactionLock;
 import org.quorate.dlm.kernel.KernelEffect;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
 

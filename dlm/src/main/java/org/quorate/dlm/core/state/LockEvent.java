@@ -1,12 +1,12 @@
 package org.quorate.dlm.core.state;
 
 import java.time.Duration;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmRequest;
 import org.quorate.dlm.core.message.GroupMessage;
 import org.quorate.dlm.core.message.PeerMessage;
 import org.quorate.dlm.kernel.KernelEvent;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
 
 /** An input to dlmd's core. */

@@ -1,9 +1,9 @@
 package org.quorate.dlm.core.state;
 
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
 import org.quorate.dlm.core.message.Rendezvous;
+import org.quorate.protocol.cman.NodeId;
 
 /**
  * A cache of remote masters. It stores hashes in place of names, so a look-up reads one cache line and the collector

@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.DlmReply;
 import org.quorate.dlm.core.message.PeerMessage;
+import org.quorate.protocol.cman.NodeId;
 
 /** Collects effects. What the node says to itself does not leave it, but goes the same way. */
 public final class Outbox {

@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.NodeId;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.NodeId;
 
 /** The current victims, as reported by cmand. */
 public final class UnfencedNodes {

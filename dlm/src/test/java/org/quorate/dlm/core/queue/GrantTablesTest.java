@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockFlag;
 import org.quorate.api.dlm.LockFlags;
 import org.quorate.api.dlm.LockMode;
@@ -15,6 +14,7 @@ import org.quorate.api.dlm.LockStatus;
 import org.quorate.api.dlm.ValueBlock;
 import org.quorate.dlm.core.ArgumentRules;
 import org.quorate.dlm.core.message.StoredValue;
+import org.quorate.protocol.cman.NodeId;
 
 /** The tables of dlm_lock(3), cell by cell. */
 class GrantTablesTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.api.cman.NodeId;
 import org.quorate.api.dlm.LockResource;
+import org.quorate.protocol.cman.NodeId;
 
 class MasterHintsTest {
     private static final int CAPACITY = 4096;

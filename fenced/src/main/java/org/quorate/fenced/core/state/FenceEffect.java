@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
-import org.quorate.api.fence.FenceReply;
 import org.quorate.fencing.HoldOff;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.FenceReply;
 import org.quorate.time.Moment;
 import org.quorate.wire.internal.MethodTime;
 

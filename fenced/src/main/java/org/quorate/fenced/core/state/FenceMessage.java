@@ -1,8 +1,8 @@
 package org.quorate.fenced.core.state;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /** A message between members of the fence domain, delivered in the same order to all, sender included. */
 public sealed interface FenceMessage {

@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.NodeName;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
@@ -17,6 +15,8 @@ import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.NodeName;
 
 /**
  * The fencing settings that the core needs.

@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.agreement;
 
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /** The purpose of a write, which the record does not show: a stop may be an administrator's or part of a move. */
 public enum Intent {

@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.cman.Member;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.cman.Victim;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Member;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.Victim;
 import org.quorate.wire.internal.Keepers;
 
 /** The managers and victims of the current epoch, with the changes reported since. */

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
 import java.util.List;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 
 /**
  * Something that happened and is to be decided about by one member. All members see the same, equal on all, so that

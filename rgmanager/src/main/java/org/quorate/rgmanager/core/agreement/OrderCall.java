@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
 import java.util.List;
-import org.quorate.api.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 
 /**
  * An administrator's order between managers. The {@link GroupMessage.Ask} that carries it names the service and the

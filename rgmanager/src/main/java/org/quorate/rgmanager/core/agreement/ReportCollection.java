@@ -14,7 +14,7 @@ import org.quorate.wire.peer.Digest;
  * {@link ReportPart}. Where the digests of a part differ, the first manager of each digest sends that part.
  *
  * <p>Only delivered messages decide when the collection is complete, never what a manager happens to hold. So it is
- * complete for all at the same place in the group's order. A rehearsal sends whole reports instead: as soon as one
+ * complete for all at the same place in the group's order. A prediction sends whole reports instead: as soon as one
  * such report is delivered, all send theirs.
  */
 public final class ReportCollection {

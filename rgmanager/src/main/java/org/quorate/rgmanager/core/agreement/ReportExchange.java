@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.agreement;
 
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERABLE;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
-import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERABLE;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPING;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.wording.Phrase;

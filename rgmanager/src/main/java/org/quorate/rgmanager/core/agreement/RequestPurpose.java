@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
-import org.quorate.api.rgmanager.RgRequest;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /**
  * The meaning of a request beyond its verb. Clients and other managers send one flag, {@code domain}, whose meaning

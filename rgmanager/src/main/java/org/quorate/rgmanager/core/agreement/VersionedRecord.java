@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.agreement;
 
 import java.util.Comparator;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 
 /**
  * A record with the number of times it was written.

@@ -6,7 +6,7 @@
  * {@link org.quorate.rgmanager.core.agreement.ReplicatedRecords}. From then on messages that come in the same order
  * everywhere change it everywhere alike: a record is written only on top of the version that its writer had seen.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.cman} (epochs), {@code org.quorate.api.rgmanager} (records).
+ * <p><b>Knows:</b> {@code org.quorate.protocol.cman} (epochs), {@code org.quorate.protocol.rgmanager} (records).
  * <b>Must not know:</b> what is done with services; how messages travel.
  *
  * <p>Source: rgmanager(8).

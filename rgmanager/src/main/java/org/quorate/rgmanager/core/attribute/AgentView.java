@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.List;
 import java.util.SortedMap;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /**
  * The cluster as an agent may see it.

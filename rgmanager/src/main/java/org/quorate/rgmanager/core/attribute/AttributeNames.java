@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /** The attributes that mean something to rgmanager. */
 public final class AttributeNames {

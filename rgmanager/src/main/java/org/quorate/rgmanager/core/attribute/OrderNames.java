@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /** The attributes of the whole cluster that hold the administrator's orders. They are 1 or 0, unless stated. */
 public final class OrderNames {

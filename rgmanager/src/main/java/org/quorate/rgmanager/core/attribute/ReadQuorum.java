@@ -10,7 +10,7 @@ import org.quorate.wire.internal.Keepers;
 
 /**
  * The rule that says whether the managers of an epoch have every confirmed stored value among them. The model in
- * {@code model/stored} checks it.
+ * {@code testing/model/stored} checks it.
  *
  * @param newest  the copy that they go on with
  * @param missed  the nodes that may have a newer one; empty if there is none

@@ -3,8 +3,8 @@ package org.quorate.rgmanager.core.central;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** The next step in handling an event; {@code EventRun} interprets it. */
@@ -17,7 +17,7 @@ public sealed interface EventStep {
 
     /**
      * A member, perhaps this one, is to do something; it answers
-     * {@link org.quorate.api.rgmanager.ServiceResult#NO_NODE} if it is not there any more.
+     * {@link org.quorate.protocol.rgmanager.ServiceResult#NO_NODE} if it is not there any more.
      */
     record Order(int member, ServiceRequest request, ServiceName service, int target, Function<Answer, EventStep> then)
             implements EventStep {}

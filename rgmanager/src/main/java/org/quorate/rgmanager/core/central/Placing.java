@@ -1,15 +1,15 @@
 package org.quorate.rgmanager.core.central;
 
-import static org.quorate.api.rgmanager.ServiceRequest.MIGRATE;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.MIGRATE;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
 import java.util.function.IntFunction;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.StartRule;
 

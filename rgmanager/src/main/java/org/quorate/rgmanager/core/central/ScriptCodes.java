@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.central;
 
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 
 /** The numbers in which event scripts think: those of clusvcadm(8). What is above 0 is a node id. */
 public final class ScriptCodes {

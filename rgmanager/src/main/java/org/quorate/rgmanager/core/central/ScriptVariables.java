@@ -2,8 +2,8 @@ package org.quorate.rgmanager.core.central;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 
 /** The environment of an event script: the variables and constants of RHCS's event scripts. */
 public final class ScriptVariables {

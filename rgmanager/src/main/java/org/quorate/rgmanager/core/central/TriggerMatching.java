@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.central;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Subject;
 

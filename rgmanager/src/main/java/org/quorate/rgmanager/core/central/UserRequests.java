@@ -1,14 +1,14 @@
 package org.quorate.rgmanager.core.central;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.central.CentralEvent.User;
 import org.quorate.rgmanager.core.central.EventStep.Loudness;
 import org.quorate.rgmanager.core.policy.StartRule;

@@ -10,7 +10,10 @@ import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
-/** Why each marked use of a resource is marked, and each use below it affected; read before a walk clears the marks. */
+/**
+ * Why each marked use of a resource is marked, and each use below it affected; read before a traversal clears the
+ * marks.
+ */
 public final class ChangeCauses {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;

@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.change;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.tree.Role;

@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.change;
 
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /**

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.lifecycle;
 
 import java.time.Duration;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.state.CoreContext;

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.quorate.api.cman.Epoch;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportCollection;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
@@ -61,7 +61,7 @@ public final class EpochSync {
     private boolean fresh = true;
     /** Whether this manager has ever agreed with another one outside a takeover; never reset. */
     private boolean met;
-    /** Whether this manager may send a summary in place of its whole report; false in a rehearsal. */
+    /** Whether this manager may send a summary in place of its whole report; false in a prediction. */
     private boolean summarizes = true;
 
     public EpochSync(CoreContext context, PeerCalls peerCalls, Workers workers, RecordUpdates records,

@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core.lifecycle;
 
-import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.INIT;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_EXITING;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.state.CoreContext;

@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core.lifecycle;
 
 import java.util.List;
-import org.quorate.api.cman.NodeId;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.lifecycle;
 
-import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.INIT;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -11,9 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
@@ -103,7 +103,7 @@ public final class StartupRecovery {
         orphans.stream().filter(o -> !first.contains(o)).forEach(this::holdOrphan);
         left.arrivals().forEach(vm -> expect(vm, orphans.contains(vm)));
         toClean.removeAll(adopted);
-        // One that may have run is stopped even so: the walk skips the resources that another service has.
+        // One that may have run is stopped even so: the traversal skips the resources that another service has.
         var owned = new TreeSet<>(left.remembered().stream().map(written -> written.record().name()).toList());
         toClean.removeIf(service -> context.parts().isTaken(service, context.configuration())
                 && !owned.contains(service) && !context.parts().hasAny(service));

@@ -3,8 +3,8 @@ package org.quorate.rgmanager.core.order;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.RgReply;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.state.CoreContext;
 

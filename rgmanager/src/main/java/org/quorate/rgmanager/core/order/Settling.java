@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.order;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -13,10 +13,10 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceOrder;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.Touched;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.placement.Target;

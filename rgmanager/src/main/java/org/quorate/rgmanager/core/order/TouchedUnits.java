@@ -2,8 +2,8 @@ package org.quorate.rgmanager.core.order;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.Touched;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.rgmanager.core.state.CoreContext;
 
 /** The services and instances that a change concerns, by this manager's records. */

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.placement;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.Ranking;
 
 /**

@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core.placement;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPING;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.MemberChoice;
 import org.quorate.rgmanager.core.policy.SightingRules;

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.placement;
 
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
 import java.util.SortedMap;
@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.domain.Score;

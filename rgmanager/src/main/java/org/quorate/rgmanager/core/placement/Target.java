@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core.placement;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.time.Moment;
 
 /** The next thing that should happen to a service. Each {@code why} is one line for people. */

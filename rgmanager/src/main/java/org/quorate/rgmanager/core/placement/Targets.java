@@ -1,16 +1,16 @@
 package org.quorate.rgmanager.core.placement;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 import static org.quorate.rgmanager.core.placement.Target.STAY;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.placement.Target.Mark;

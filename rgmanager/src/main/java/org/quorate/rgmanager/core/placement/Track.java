@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.placement;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.Ranking;
 import org.quorate.rgmanager.core.policy.Ranking.Fit;
 import org.quorate.rgmanager.core.policy.RetrySchedule;

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /**
  * A change of a replicated service, which its agents hear of as a whole before it begins. All lists are node ids. A

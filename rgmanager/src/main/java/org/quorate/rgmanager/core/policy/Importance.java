@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /** Which services of one cluster.conf give way to which. */
 public final class Importance {

@@ -1,14 +1,14 @@
 package org.quorate.rgmanager.core.policy;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntToLongFunction;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 
 /** The places and loads by which members are ranked: the written ones, or supposed ones. */
 public final class MemberChoice {

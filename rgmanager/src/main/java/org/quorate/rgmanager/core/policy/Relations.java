@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.Amounts;
 import org.quorate.config.placement.CheckConfig;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /** The rules between the services of one cluster.conf, indexed both ways. {@link PlacementRules} applies them. */
 public final class Relations {

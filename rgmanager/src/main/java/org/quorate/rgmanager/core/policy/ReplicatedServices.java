@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 

@@ -13,15 +13,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceState;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.domain.FailoverDomains;
 import org.quorate.rgmanager.core.domain.Score;
@@ -32,6 +32,7 @@ import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.Diagnostic;
 import org.quorate.rgmanager.core.rule.ResourceRules;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.Role;
@@ -39,7 +40,6 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.trigger.EventTriggers;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.rgmanager.core.trigger.Recipients;
-import org.quorate.rgmanager.core.walk.CheckSlots;
 
 /** The services of one cluster.conf: their trees, what is said of each as a whole, and where they may run. */
 public final class ServiceConfiguration {

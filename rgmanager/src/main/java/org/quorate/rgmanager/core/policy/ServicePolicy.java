@@ -3,10 +3,10 @@ package org.quorate.rgmanager.core.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.DependList;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
 import org.quorate.config.xml.Element;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /**
  * The setting {@code stop_failure} of a service, or else of {@code rm}. It is no parameter of the service's agent, so

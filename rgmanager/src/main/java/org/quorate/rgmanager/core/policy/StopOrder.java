@@ -1,16 +1,16 @@
 package org.quorate.rgmanager.core.policy;
 
-import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPING;
+import static org.quorate.protocol.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPING;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceState;
 
 /**
  * In a planned stop, hard dependents stop first. The service's owner writes that it is stopping, and waits. The owners

@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.probe;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 import static org.quorate.wire.internal.Sighting.UNANSWERED;
 
 import java.util.Comparator;

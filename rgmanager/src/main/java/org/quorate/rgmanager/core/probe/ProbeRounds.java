@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probe;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probed;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
@@ -76,8 +76,8 @@ final class ProbeRounds {
         private final SortedMap<ServiceName, Evidence> own = new TreeMap<>();
         /** The credences that those readings had when they were published. */
         private final SortedMap<ServiceName, List<Optional<Credence>>> published = new TreeMap<>();
-        private final RoundReports others = new RoundReports();
-        private final RoundReports all = new RoundReports();
+        private final OtherReadings others = new OtherReadings();
+        private final OtherReadings all = new OtherReadings();
         /** Only moves forward. */
         private Stage stage = Stage.AWAITS_UPDATE;
         /** The number of this node's probes that have not ended. */
@@ -208,7 +208,7 @@ final class ProbeRounds {
             probe(round, Stage.PROBING, round.request.services());
         }
         if (round.stage == Stage.PROBING && round.running == 0) {
-            var report = RoundReports.of(number, round.own.values());
+            var report = OtherReadings.of(number, round.own.values());
             round.stage = report.last() ? Stage.DONE : Stage.AWAITS_OTHERS;
             context.tell(report);
         }

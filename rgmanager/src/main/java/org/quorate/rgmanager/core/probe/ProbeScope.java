@@ -1,12 +1,12 @@
 package org.quorate.rgmanager.core.probe;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.rgmanager.core.part.Part;

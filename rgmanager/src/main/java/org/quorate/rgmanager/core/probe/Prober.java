@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.rule.AgentExit;
@@ -18,9 +18,9 @@ import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.rgmanager.core.worker.DiskCalls;
 import org.quorate.rgmanager.core.worker.PlanVariables;
 import org.quorate.rgmanager.core.worker.Workers;
@@ -200,7 +200,8 @@ final class Prober {
         var use = run.left.element();
         // Some agents tell the role of a running instance only in an ordinary check.
         var plain = (use.role() == Role.REPLICA && scope.includesOwn(scope.instance())
-                ? WalkStep.RunAgent.of(use, "status", 0) : WalkStep.RunAgent.search(use)).orElseThrow().asProbe();
+                ? TraversalStep.RunAgent.of(use, "status", 0) : TraversalStep.RunAgent.search(use)).orElseThrow()
+                        .asProbe();
         var asked = scope.purpose() == ProbePurpose.ROUTINE ? plain : plain.identifying();
         var looking = identities.ofOwner(use).filter(_ -> !scope.isHeldHere())
                 .map(owners -> asked.lookingFor(owners.text())).orElse(asked);

@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.probe;
 
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
@@ -49,7 +49,7 @@ public final class Probes {
     private long ids;
     /** The unfinished rounds that this manager has asked for on behalf of starts. */
     private int roundsForStarts;
-    /** False only in a rehearsal, which keeps the sightings that it began with, and probes only for an update. */
+    /** False only in a prediction, which keeps the sightings that it began with, and probes only for an update. */
     private boolean looks = true;
     /** Whether this manager has been through an agreement. In its first, the others may count it as known already. */
     private boolean hasAgreed;
@@ -84,9 +84,9 @@ public final class Probes {
         return isCaller(caller) ? new ServiceName(name.substring(0, name.length() - CALLER.length())) : caller;
     }
 
-    public void rehearse() {
+    public void enterPrediction() {
         looks = false;
-        sightings.rehearse();
+        sightings.enterPrediction();
     }
 
     public SightingWrites sightings() {

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.probe;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
@@ -34,7 +34,7 @@ public final class SightingWrites {
     private final AttributeWrites writes;
     private final Sightings sightings;
     private final Credibility credibility;
-    /** False only in a rehearsal, whose clock is virtual. */
+    /** False only in a prediction, whose clock is virtual. */
     private boolean dates = true;
 
     SightingWrites(CoreContext context, Workers workers, AttributeWrites writes, Credibility credibility) {
@@ -45,7 +45,7 @@ public final class SightingWrites {
         sightings = context.attributes().sightings();
     }
 
-    void rehearse() {
+    void enterPrediction() {
         dates = false;
     }
 

@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.placement.Target;

@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.recovery;
 
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Occurrence;
 import org.quorate.rgmanager.core.agreement.ReportExchange;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.central.BuiltInRules;
 import org.quorate.rgmanager.core.central.CentralEvent;

@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core.recovery;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.ArrayDeque;
 import java.util.List;
@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OwedFailback;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
@@ -68,7 +68,7 @@ public final class Reconciler {
     private final SortedSet<ServiceName> behindJob = new TreeSet<>();
     /** The running services that break a rule. Any change of another service may give one of them a node. */
     private final SortedSet<ServiceName> breaching = new TreeSet<>();
-    /** The memory to take up at the first agreement; none afterwards, and outside a rehearsal. */
+    /** The memory to take up at the first agreement; none afterwards, and outside a prediction. */
     private PlacementMemory inherited = PlacementMemory.NONE;
 
     /** A request for the record with this version. */
@@ -121,7 +121,7 @@ public final class Reconciler {
                         .map(node -> new OwedFailback(service, node))).toList();
     }
 
-    /** In a rehearsal, this member goes on from the memory of a real one. */
+    /** In a prediction, this member goes on from the memory of a real one. */
     public void inherit(PlacementMemory memory) {
         inherited = memory;
     }

@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core.replication;
 
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;

@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.replication;
 
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.AttributeNames;

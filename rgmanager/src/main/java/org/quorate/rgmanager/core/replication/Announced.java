@@ -1,6 +1,6 @@
 package org.quorate.rgmanager.core.replication;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.Collections;
 import java.util.SortedSet;

@@ -1,18 +1,18 @@
 package org.quorate.rgmanager.core.replication;
 
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
-import org.quorate.api.rgmanager.Instance;
-import org.quorate.api.rgmanager.ServiceRecord;
 import org.quorate.config.postgres.Holdings;
 import org.quorate.config.postgres.WatermarkDate;
+import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.request.RefusalReasons;

@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.replication;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.change.InstanceChange;
 import org.quorate.rgmanager.core.state.CoreContext;

@@ -2,14 +2,14 @@ package org.quorate.rgmanager.core.replication;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.rgmanager.core.worker.PlanVariables;
 
 /** The {@code notify} calls of one instance on this node. Their exit codes do not count. */

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;

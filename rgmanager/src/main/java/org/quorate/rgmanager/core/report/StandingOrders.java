@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core.report;
 
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;

@@ -1,16 +1,16 @@
 package org.quorate.rgmanager.core.request;
 
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_REMOTE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_EXITING;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;

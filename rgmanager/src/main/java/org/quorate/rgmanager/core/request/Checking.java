@@ -1,21 +1,21 @@
 package org.quorate.rgmanager.core.request;
 
-import static org.quorate.api.rgmanager.ServiceRequest.DISABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_RECOVER;
-import static org.quorate.api.rgmanager.ServiceState.MIGRATING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.DISABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceState.MIGRATING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wire.internal.DecisionKind;
 
 /** The steps of a status check, and of the recovery if it fails. */

@@ -1,10 +1,10 @@
 package org.quorate.rgmanager.core.request;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
-import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.traversal.Operation;
 
 /** The steps for resources that may run here, although their record gives them to another node or to none. */
 final class Clearing {

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.request;
 
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
-import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_REMOTE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.time.Duration;
 import java.util.List;
@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /**

@@ -1,30 +1,30 @@
 package org.quorate.rgmanager.core.request;
 
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_USER;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
-import static org.quorate.api.rgmanager.ServiceState.UNINITIALIZED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_REMOTE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_USER;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceState.UNINITIALIZED;
 
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.policy.ClusterState;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wording.Phrase;
 
 /** The first step of each request: the table of contents. */

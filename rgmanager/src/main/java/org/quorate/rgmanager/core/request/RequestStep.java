@@ -6,11 +6,11 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.WalkResult;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalResult;
 import org.quorate.wire.internal.DecisionKind;
 
 /** The next step of a request, with its continuation; {@code StepRunner} interprets it. */
@@ -75,12 +75,12 @@ public sealed interface RequestStep {
     /**
      * What came out of an operation.
      *
-     * @param result of the walk
+     * @param result of the traversal
      * @param why    which agents failed in it and how; empty if none did
      */
-    record Outcome(WalkResult result, String why) {
+    record Outcome(TraversalResult result, String why) {
         /** There was nothing to operate on. */
-        public static final Outcome NOTHING = new Outcome(WalkResult.SUCCESS, "");
+        public static final Outcome NOTHING = new Outcome(TraversalResult.SUCCESS, "");
 
         /** Whether the operation failed. */
         public boolean failure() {

@@ -1,12 +1,12 @@
 package org.quorate.rgmanager.core.request;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
+import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wording.Phrase;
 

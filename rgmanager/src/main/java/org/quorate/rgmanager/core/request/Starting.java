@@ -1,29 +1,29 @@
 package org.quorate.rgmanager.core.request;
 
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_RECOVER;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERABLE;
-import static org.quorate.api.rgmanager.ServiceState.RECOVERING;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STARTING;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERABLE;
+import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTING;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.policy.Suitability;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
-import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.traversal.Operation;
 
 /** The steps that start a service: here, or where it works if it does not work here. */
 final class Starting {

@@ -5,8 +5,8 @@
  * {@link org.quorate.rgmanager.core.request.RequestStep}, and each step knows what comes after it. Whoever carries out
  * the steps writes records, runs agents and asks other members; the daemon does it with all of them, a test by hand.
  *
- * <p><b>Knows:</b> {@code org.quorate.api.rgmanager} (records, requests, results), {@code core.tree} (operations and
- * their results).
+ * <p><b>Knows:</b> {@code org.quorate.protocol.rgmanager} (records, requests, results), {@code core.tree} (operations
+ * and their results).
  * <b>Must not know:</b> how records are agreed on, how agents are run, queues, clients.
  *
  * <p>Source: rgmanager(8), clusvcadm(8).

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.time.Moment;
 
 /**
@@ -34,7 +34,8 @@ final class AgentQueue {
     /**
      * A call that waits for its turn.
      *
-     * @param ticket the same for all calls of one walk, so that a walk that has begun ends before later ones begin
+     * @param ticket the same for all calls of one traversal, so that a traversal that has begun ends before later ones
+     * begin
      */
     record Waiting(ServiceName service, RunAgent agent, AgentPriority priority, long ticket) {}
 

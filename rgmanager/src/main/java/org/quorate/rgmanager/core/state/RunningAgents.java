@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.time.Moment;
 
 /**
@@ -27,7 +27,9 @@ public final class RunningAgents {
     /** By service, the call whose AgentEnded has not arrived. */
     private final SortedMap<ServiceName, Call> running = new TreeMap<>();
 
-    /** Services whose walk waits for a resource that another walk operates, and maybe some that no longer do. */
+    /**
+     * Services whose traversal waits for a resource that another traversal operates, and maybe some that no longer do.
+     */
     private final SortedSet<ServiceName> heldUp = new TreeSet<>();
 
     private final AgentQueue queue = new AgentQueue();
@@ -43,7 +45,7 @@ public final class RunningAgents {
         this.context = context;
     }
 
-    /** A number for the calls of one walk. Of equal priority, lower numbers run first. */
+    /** A number for the calls of one traversal. Of equal priority, lower numbers run first. */
     public long ticket() {
         return ++tickets;
     }
@@ -103,7 +105,7 @@ public final class RunningAgents {
         lanes.remove(service).ifPresent(queue::add);
     }
 
-    /** A service's walk cannot go on before another agent has ended. */
+    /** A service's traversal cannot go on before another agent has ended. */
     public void holdUp(ServiceName service) {
         heldUp.add(service);
     }
@@ -112,7 +114,7 @@ public final class RunningAgents {
         return heldUp.contains(service);
     }
 
-    /** The services whose walks are to be resumed, now that an agent has ended. */
+    /** The services whose traversals are to be resumed, now that an agent has ended. */
     public List<ServiceName> takeHeldUp() {
         var taken = List.copyOf(heldUp);
         heldUp.clear();

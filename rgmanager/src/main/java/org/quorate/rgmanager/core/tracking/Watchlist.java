@@ -8,7 +8,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 
 /** The services that one reader has to look at, because they were touched since it last did. */
 public final class Watchlist {

@@ -30,13 +30,13 @@ public final class Resource {
     private boolean nonCritical;
     /** Whether it is the root of a service's instance; fixed once the tree is built. */
     private boolean instance;
-    /** Whether a walk is starting or stopping it; other walks wait meanwhile. */
+    /** Whether a traversal is starting or stopping it; other traversals wait meanwhile. */
     private Hold hold = new Hold();
     /** Why it must not be started; the first reason stays. */
     private Optional<String> refusal;
 
     private static final class Hold {
-        /** Whether a walk has it. */
+        /** Whether a traversal has it. */
         private boolean taken;
     }
 
@@ -181,7 +181,7 @@ public final class Resource {
         return rule.maxInstances() == 0 || uses.size() < rule.maxInstances();
     }
 
-    /** Whether another walk is starting or stopping it right now. */
+    /** Whether another traversal is starting or stopping it right now. */
     public boolean held() {
         return hold.taken;
     }
@@ -190,7 +190,7 @@ public final class Resource {
         hold.taken = is;
     }
 
-    /** From now on, a walk that holds this resource in an older configuration holds it here too. */
+    /** From now on, a traversal that holds this resource in an older configuration holds it here too. */
     void shareHold(Resource old) {
         hold = old.hold;
     }

@@ -15,7 +15,7 @@ import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ParameterRule;
 import org.quorate.rgmanager.core.rule.ResourceRule;
 
-/** One use of a resource in the tree, and what is known of it on this node. The walk that visits it changes it. */
+/** One use of a resource in the tree, and what is known of it on this node. The traversal that visits it changes it. */
 public final class TreeNode {
     /** So many letters of the type count where an attribute says whose value it takes. */
     private static final int LONGEST_TYPE = 31;
@@ -35,7 +35,7 @@ public final class TreeNode {
     private TreeNode original = this;
 
     private static final class Local {
-        /** Work that a change or a failed check left for a conditional walk. */
+        /** Work that a change or a failed check left for a conditional traversal. */
         private final Set<Mark> marks = EnumSet.noneOf(Mark.class);
         /** The state on this node only; carried over to a new configuration that keeps the resource. */
         private ResourceState state = ResourceState.STOPPED;
@@ -305,7 +305,7 @@ public final class TreeNode {
     }
 
     /**
-     * Becomes the successor of an equal subtree in the configuration before. A walk that is still under way there
+     * Becomes the successor of an equal subtree in the configuration before. A traversal that is still under way there
      * changes what is known here, and holds the same resources.
      */
     public void continueFrom(TreeNode old) {

@@ -1,14 +1,14 @@
 package org.quorate.rgmanager.core.worker;
 
 import java.time.Duration;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.traversal.Tracking;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Tracking;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
-/** Adds what the cluster knows to the {@link Tracking} that a walk has given an agent call. */
+/** Adds what the cluster knows to the {@link Tracking} that a traversal has given an agent call. */
 record CallTracking(ServiceName service, ServiceConfiguration configuration, CoreContext context) {
     /** A node that has lost its quorum reboots after a minute, and a kill is milder than that. */
     private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(20);

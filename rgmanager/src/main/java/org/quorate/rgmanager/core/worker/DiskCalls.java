@@ -3,12 +3,12 @@ package org.quorate.rgmanager.core.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.attribute.StoredDisks;
 import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** The agent calls that deal with the identity of a service's disk or volume group. */
 public record DiskCalls(ServiceName service, Disk disk, StoredDisks stored) {

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.worker;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tree.Threshold;

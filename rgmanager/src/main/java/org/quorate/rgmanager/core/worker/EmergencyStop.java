@@ -2,10 +2,10 @@ package org.quorate.rgmanager.core.worker;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.rgmanager.core.walk.Operation;
+import org.quorate.rgmanager.core.traversal.Operation;
 
 /** Stops one service where nothing may run any more, whatever is being done with it. */
 final class EmergencyStop {
@@ -82,7 +82,7 @@ final class EmergencyStop {
         run.goOn().ifPresent(this::over);
     }
 
-    /** Another walk has made way. */
+    /** Another traversal has made way. */
     void resume() {
         if (runner.waiting() instanceof WaitCondition.AllStopped(var run) && run.isHeldUp()) {
             run.goOn().ifPresent(this::over);

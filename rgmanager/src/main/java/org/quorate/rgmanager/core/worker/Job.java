@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.worker;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.quorate.api.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.state.PeerCalls;
 

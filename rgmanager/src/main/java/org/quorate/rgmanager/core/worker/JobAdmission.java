@@ -1,20 +1,20 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.ARRIVED;
-import static org.quorate.api.rgmanager.ServiceRequest.ENABLE;
-import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceRequest.RELOCATE;
-import static org.quorate.api.rgmanager.ServiceRequest.START;
-import static org.quorate.api.rgmanager.ServiceRequest.START_RECOVER;
-import static org.quorate.api.rgmanager.ServiceRequest.START_REMOTE;
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS_ELSEWHERE;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ARRIVED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.ENABLE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.INIT;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RELOCATE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_RECOVER;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START_REMOTE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STATUS_ELSEWHERE;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_EXITING;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 
 /**
  * Decides whether a job may wait in a worker's queue. This is the guard against deadlock: workers on different members

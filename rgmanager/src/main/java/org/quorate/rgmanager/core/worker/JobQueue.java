@@ -1,8 +1,8 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.INIT;
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceRequest.STOP_EXITING;
+import static org.quorate.protocol.rgmanager.ServiceRequest.INIT;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STOP_EXITING;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 
 /** The jobs of one service in the order of their arrival. {@link JobAdmission} decides which may join them. */
 final class JobQueue {

@@ -1,11 +1,11 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.change.ChangeScope;
 import org.quorate.rgmanager.core.change.Delta;
@@ -15,9 +15,9 @@ import org.quorate.rgmanager.core.request.RequestPlans;
 import org.quorate.rgmanager.core.request.RequestStep;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
-import org.quorate.rgmanager.core.walk.Operation;
 import org.quorate.wording.Phrase;
 
 /**

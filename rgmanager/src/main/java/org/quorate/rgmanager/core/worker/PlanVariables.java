@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** The variables that tell an instance's agent of its siblings and of the plan, as it knows them from Pacemaker. */
 public final class PlanVariables {

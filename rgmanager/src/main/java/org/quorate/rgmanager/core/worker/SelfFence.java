@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.quorate.rgmanager.core.state.ServicesEffect.Reboot;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
 /** The reboot that {@code self_fence} asks for, if the agent hangs in its stop and so cannot order it itself. */
 final class SelfFence {

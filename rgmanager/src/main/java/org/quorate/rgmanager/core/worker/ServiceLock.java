@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.worker;
 
 import java.util.function.BooleanSupplier;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 

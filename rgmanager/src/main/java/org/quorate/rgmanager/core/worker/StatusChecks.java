@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.ResourceState;
@@ -162,7 +162,7 @@ public final class StatusChecks {
 
     private Optional<TreeRun> running() {
         var run = runner.waiting() instanceof WaitCondition.AgentToDiscard(var discarded) ? discarded
-                : runner.waiting() instanceof WaitCondition.Tree(var walking, _) ? Optional.of(walking)
+                : runner.waiting() instanceof WaitCondition.Tree(var traversing, _) ? Optional.of(traversing)
                 : Optional.<TreeRun>empty();
         return run.filter(TreeRun::isCheck);
     }

@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.worker;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Outcome;
@@ -14,29 +14,29 @@ import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalResult;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TraversalStep.Announce;
+import org.quorate.rgmanager.core.traversal.TraversalStep.Complain;
+import org.quorate.rgmanager.core.traversal.TraversalStep.Finished;
+import org.quorate.rgmanager.core.traversal.TraversalStep.OperationEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TraversalStep.Wait;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkResult;
-import org.quorate.rgmanager.core.walk.WalkStep;
-import org.quorate.rgmanager.core.walk.WalkStep.Announce;
-import org.quorate.rgmanager.core.walk.WalkStep.Complain;
-import org.quorate.rgmanager.core.walk.WalkStep.Finished;
-import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
-import org.quorate.rgmanager.core.walk.WalkStep.Wait;
 
-/** One walk over a service's tree: its agents become effects, and what it says becomes log lines. */
+/** One traversal over a service's tree: its agents become effects, and what it says becomes log lines. */
 final class TreeRun {
     private final ServiceName service;
     private final CoreContext context;
     private final Operation operation;
     private final ServiceConfiguration configuration;
-    private final TreeWalk walk;
+    private final TreeTraversal traversal;
     private final long ticket;
     private final Optional<UnitCalls> unit;
-    private final WalkFailures failures;
-    /** Whether the walk has taken its first step; never reset. */
+    private final TraversalFailures failures;
+    /** Whether the traversal has taken its first step; never reset. */
     private boolean begun;
     /** The place of its calls in the queue; an emergency raises it. */
     private AgentPriority priority;
@@ -46,7 +46,7 @@ final class TreeRun {
     private boolean inEmergency;
     /** The agent call issued last; it stays after that has ended. */
     private Optional<RunAgent> running = Optional.empty();
-    /** Whether the walk waits for a resource that another walk holds; it runs no agent meanwhile. */
+    /** Whether the traversal waits for a resource that another traversal holds; it runs no agent meanwhile. */
     private boolean heldUp;
     /** The start that waits for the running call to tell whether its resource is still active. */
     private Optional<RunAgent> adopting = Optional.empty();
@@ -62,7 +62,7 @@ final class TreeRun {
         this.configuration = configuration;
         ticket = context.calls().ticket();
         unit = UnitCalls.of(service, configuration, context);
-        failures = new WalkFailures(service, context, configuration);
+        failures = new TraversalFailures(service, context, configuration);
         priority = switch (operation) {
             case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
             case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
@@ -70,11 +70,11 @@ final class TreeRun {
             case STATUS -> configuration.root(service).orElseThrow().subtree()
                     .anyMatch(node -> node.checks().hasUncheckedExit()) ? AgentPriority.RECOVERY : AgentPriority.CHECK;
         };
-        walk = TreeWalk.of(configuration.resources().tree(), operation,
+        traversal = TreeTraversal.of(configuration.resources().tree(), operation,
                 configuration.root(service).orElseThrow().resource(), configuration.slots());
     }
 
-    /** A walk over the tree that a configuration gives the service. */
+    /** A traversal over the tree that a configuration gives the service. */
     static TreeRun of(ServiceName service, Operation operation, ServiceConfiguration configuration,
             CoreContext context) {
         return new TreeRun(service, context, operation, configuration);
@@ -104,7 +104,7 @@ final class TreeRun {
             return Optional.empty();
         }
         begun = true;
-        return advance(walk.next(context.now()));
+        return advance(traversal.next(context.now()));
     }
 
     /** Goes on after an agent; the result if that was all. */
@@ -121,12 +121,12 @@ final class TreeRun {
         var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
             // It says nothing about the resource, which is checked again if it stays.
-            walk.dropCheck();
+            traversal.dropCheck();
             return Optional.of(Outcome.NOTHING);
         }
         if (isUnmanagedCheck(ended.node())) {
             // The order came while the agent ran.
-            return advance(walk.on(new OperationEnded(ended.node(), 0), context.now()));
+            return advance(traversal.on(new OperationEnded(ended.node(), 0), context.now()));
         }
         if (isCheck() && ended.cause() == AgentEnded.Cause.TIMED_OUT) {
             running.filter(agent -> ActionRule.hasDepths(agent.operation()))
@@ -139,7 +139,7 @@ final class TreeRun {
         } else if (searchAfterStop()) {
             return Optional.empty();
         }
-        return advance(walk.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
+        return advance(traversal.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
     }
 
     /** Begins the search for a use that the stop of an OCF agent has ignored, and returns whether it has. */
@@ -159,7 +159,7 @@ final class TreeRun {
         if (searched.exitCode() == AgentExit.MISPLACED) {
             context.findings().leftInUse(calls.disk(), searched);
         }
-        return advance(walk.on(new OperationEnded(searched.node(), 0), context.now()));
+        return advance(traversal.on(new OperationEnded(searched.node(), 0), context.now()));
     }
 
     private Optional<Outcome> adoptOrStart(RunAgent start, AgentEnded searched) {
@@ -169,7 +169,7 @@ final class TreeRun {
         }
         new Decisions(context).tell(service, "adopt " + start.type() + ":" + start.name() + " on "
                 + context.nameOf(context.self()), "it is active already");
-        return advance(walk.on(new OperationEnded(start.node(), 0), context.now()));
+        return advance(traversal.on(new OperationEnded(start.node(), 0), context.now()));
     }
 
     /** Runs a call. The start of a disk first needs its identity, and the locks of its other names. */
@@ -201,7 +201,7 @@ final class TreeRun {
     private Optional<Outcome> refuse(RunAgent start, String why) {
         context.say(Weight.WARNING, service + ": " + start.subject() + " is refused: " + why);
         failures.add(start, new AgentEnded(service, start.node(), 1, why, AgentEnded.Cause.EXITED));
-        return advance(walk.on(new OperationEnded(start.node(), 1), context.now()));
+        return advance(traversal.on(new OperationEnded(start.node(), 1), context.now()));
     }
 
     private Optional<DiskCalls> diskOf(RunAgent call) {
@@ -235,7 +235,7 @@ final class TreeRun {
                 || configuration.root(service).stream().flatMap(TreeNode::subtree).anyMatch(SelfFence::isSet));
     }
 
-    /** Whether another walk has to end something first. */
+    /** Whether another traversal has to end something first. */
     boolean isHeldUp() {
         return heldUp;
     }
@@ -268,10 +268,10 @@ final class TreeRun {
 
     /** Goes on after an agent to its end without running anything: what it would still run counts as failed. */
     void abandon(String node, int exitCode) {
-        var step = walk.on(new OperationEnded(node, exitCode), context.now());
+        var step = traversal.on(new OperationEnded(node, exitCode), context.now());
         while (step instanceof RunAgent || step instanceof Announce || step instanceof Complain) {
-            step = step instanceof RunAgent agent ? walk.on(new OperationEnded(agent.node(), 1), context.now())
-                    : walk.next(context.now());
+            step = step instanceof RunAgent agent ? traversal.on(new OperationEnded(agent.node(), 1), context.now())
+                    : traversal.next(context.now());
         }
     }
 
@@ -302,7 +302,7 @@ final class TreeRun {
         return isCheck() && context.isUnmanaged(path);
     }
 
-    private Optional<Outcome> advance(WalkStep first) {
+    private Optional<Outcome> advance(TraversalStep first) {
         var step = first;
         while (true) {
             heldUp = false;
@@ -311,16 +311,16 @@ final class TreeRun {
                     context.say(Weight.DETAIL, agent.line() + " of " + service + " is skipped: "
                             + othersHere(agent).getFirst() + " uses the resource here");
                     int answer = agent.operation().equals("stop") ? 0 : AgentExit.NOT_RUNNING;
-                    step = walk.on(new OperationEnded(agent.node(), answer), context.now());
+                    step = traversal.on(new OperationEnded(agent.node(), answer), context.now());
                 }
                 // An agent's own repair may start the resource, which needs its lock and no stray copy.
                 case RunAgent agent when isCheck() && !ActionRule.hasDepths(agent.operation())
                         && !configuration.partsOf(agent.node()).isEmpty()
                         && (!context.mayStartResources(service, configuration)
                                 || new SightingRules(context, service).leadOf(List.of(agent.node())).isPresent()) ->
-                    step = walk.on(new OperationEnded(agent.node(), 1), context.now());
+                    step = traversal.on(new OperationEnded(agent.node(), 1), context.now());
                 case RunAgent agent when isNoOp(agent) || isUnmanagedCheck(agent.node()) || isSpared(agent) ->
-                        step = walk.on(new OperationEnded(agent.node(), 0), context.now());
+                        step = traversal.on(new OperationEnded(agent.node(), 0), context.now());
                 case RunAgent agent -> {
                     var search = searchBefore(agent);
                     adopting = search.map(_ -> agent);
@@ -328,11 +328,11 @@ final class TreeRun {
                 }
                 case Announce(var line) -> {
                     context.say(Weight.DETAIL, line);
-                    step = walk.next(context.now());
+                    step = traversal.next(context.now());
                 }
                 case Complain(var line) -> {
                     context.say(Weight.WARNING, service + ": " + line);
-                    step = walk.next(context.now());
+                    step = traversal.next(context.now());
                 }
                 case Wait(var resource) -> {
                     context.say(Weight.DETAIL, service + " waits for " + resource + ", which another service operates");
@@ -341,7 +341,7 @@ final class TreeRun {
                     return Optional.empty();
                 }
                 case Finished(var result) -> {
-                    if (!result.equals(WalkResult.SUCCESS) && priority != AgentPriority.CLEANUP) {
+                    if (!result.equals(TraversalResult.SUCCESS) && priority != AgentPriority.CLEANUP) {
                         failures.report(operation);
                     }
                     return Optional.of(new Outcome(result, failures.text()));

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.worker;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.api.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.plan.Plan;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
@@ -13,12 +13,12 @@ import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.AgentPriority;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 
-/** What is different about the agent calls of a walk over a primary or an instance. */
+/** What is different about the agent calls of a traversal over a primary or an instance. */
 record UnitCalls(ServiceName name, ReplicatedServices.Unit unit, ServiceConfiguration configuration,
         CoreContext context) {
     /** Empty for an ordinary service. */
@@ -80,8 +80,8 @@ record UnitCalls(ServiceName name, ReplicatedServices.Unit unit, ServiceConfigur
     }
 
     /**
-     * The end of a call as the walk is to take it. A check passes if the resource has the role that this node has given
-     * it. A code that says "promoted" is left only where it must not be.
+     * The end of a call as the traversal is to take it. A check passes if the resource has the role that this node has
+     * given it. A code that says "promoted" is left only where it must not be.
      */
     AgentEnded judged(RunAgent call, AgentEnded ended) {
         if (!ActionRule.hasDepths(call.operation()) || roleOf(call) != Role.REPLICA) {

@@ -3,7 +3,7 @@ package org.quorate.rgmanager.core.worker;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.quorate.api.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.request.RequestStep;
 
 /** The event that a worker waits for, with the step that follows it. */
@@ -26,7 +26,7 @@ sealed interface WaitCondition {
     /** That its write is heard by all. */
     record Written(RequestStep.Write write, ServiceRecord record, long version) implements WaitCondition {}
 
-    /** The end of a walk. */
+    /** The end of a traversal. */
     record Tree(TreeRun run, Function<RequestStep.Outcome, RequestStep> then) implements WaitCondition {}
 
     /** The end of a single agent, with its exit code and its last lines. */

@@ -1,19 +1,19 @@
 package org.quorate.rgmanager.core.worker;
 
-import static org.quorate.api.rgmanager.ServiceRequest.CONDITIONAL_START;
-import static org.quorate.api.rgmanager.ServiceRequest.EXPECT;
-import static org.quorate.api.rgmanager.ServiceRequest.RESTART;
-import static org.quorate.api.rgmanager.ServiceRequest.START;
-import static org.quorate.api.rgmanager.ServiceRequest.STATUS;
-import static org.quorate.api.rgmanager.ServiceState.DISABLED;
-import static org.quorate.api.rgmanager.ServiceState.FAILED;
-import static org.quorate.api.rgmanager.ServiceState.STARTED;
-import static org.quorate.api.rgmanager.ServiceState.STOPPED;
+import static org.quorate.protocol.rgmanager.ServiceRequest.CONDITIONAL_START;
+import static org.quorate.protocol.rgmanager.ServiceRequest.EXPECT;
+import static org.quorate.protocol.rgmanager.ServiceRequest.RESTART;
+import static org.quorate.protocol.rgmanager.ServiceRequest.START;
+import static org.quorate.protocol.rgmanager.ServiceRequest.STATUS;
+import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
+import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
+import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
+import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
@@ -384,7 +384,7 @@ public final class Worker {
 
     public void agentEnded(AgentEnded ended) {
         if (context.isUnit(service)) {
-            // A plan waits for the end of a promotion, which may come in the middle of a walk.
+            // A plan waits for the end of a promotion, which may come in the middle of a traversal.
             context.changes().touchWorker(service);
         }
         switch (runner.waiting()) {
@@ -400,7 +400,7 @@ public final class Worker {
         }
     }
 
-    /** Whether it waits though nothing is in its way, or though nobody is going to resume its walk. */
+    /** Whether it waits though nothing is in its way, or though nobody is going to resume its traversal. */
     boolean isForgotten() {
         return switch (runner.waiting()) {
             case WaitCondition.Lock _ ->
@@ -413,7 +413,7 @@ public final class Worker {
         };
     }
 
-    /** Another walk has made way. */
+    /** Another traversal has made way. */
     public void resume() {
         runner.resume();
         emergency.resume();

@@ -15,18 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.Fixture;
 import org.quorate.rgmanager.core.state.ServicesEffect.RunScript;
 import org.quorate.rgmanager.core.trigger.EventTrigger.Script;
 import org.quorate.rgmanager.script.EventScripts;
+import org.quorate.testing.SourceTree;
 
 /** Scripts as real processes that talk with an event master whose members obey at once. */
 class RealScriptsTest {
-    private static final Path AGENTS = Path.of("src/main/agents").toAbsolutePath();
+    private static final Path AGENTS = SourceTree.at("agents/scripts/src/main/sh");
     private static final CentralEvent DOWN = new CentralEvent.Node(1, "n1", false);
 
     private final List<String> trace = new ArrayList<>();

@@ -7,16 +7,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.Agents;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.ResourceTree;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.rgmanager.core.walk.CheckSlots;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.time.Moment;
 
 class DeltaTest {
@@ -129,7 +129,7 @@ class DeltaTest {
     }
 
     @Test
-    void aReconfigurationThatFailsEndsTheWalk() {
+    void aReconfigurationThatFailsEndsTheTraversal() {
         ResourceConfiguration before = Agents.configuration("<service name='a'/>");
         ResourceConfiguration after = Agents.configuration(
                 "<service name='a' recovery='x'><shared name='s'/></service>");
@@ -141,16 +141,16 @@ class DeltaTest {
 
     private static List<String> lines(ResourceConfiguration configuration, Operation operation, int exitCode) {
         List<String> lines = new ArrayList<>();
-        TreeWalk walk = TreeWalk.of(configuration.tree(), operation,
+        TreeTraversal traversal = TreeTraversal.of(configuration.tree(), operation,
                 configuration.tree().roots().getFirst().resource(), CheckSlots.unlimited());
-        WalkStep step = walk.next(Moment.START);
-        while (!(step instanceof WalkStep.Finished)) {
-            if (step instanceof WalkStep.RunAgent run) {
+        TraversalStep step = traversal.next(Moment.START);
+        while (!(step instanceof TraversalStep.Finished)) {
+            if (step instanceof TraversalStep.RunAgent run) {
                 lines.add(run.line());
-                step = walk.on(new WalkStep.OperationEnded(run.node(), exitCode), Moment.START);
-            } else if (step instanceof WalkStep.Announce(var line)) {
+                step = traversal.on(new TraversalStep.OperationEnded(run.node(), exitCode), Moment.START);
+            } else if (step instanceof TraversalStep.Announce(var line)) {
                 lines.add(line);
-                step = walk.next(Moment.START);
+                step = traversal.next(Moment.START);
             }
         }
         return lines;

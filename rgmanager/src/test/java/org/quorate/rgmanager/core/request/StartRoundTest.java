@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 
 /** A round among the members 1 and 2, whose steps are text. Member 2 always starts the service. */

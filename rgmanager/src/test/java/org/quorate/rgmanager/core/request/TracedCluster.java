@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.placement.Target;
@@ -24,8 +24,8 @@ import org.quorate.rgmanager.core.policy.Presence;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.WalkResult;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalResult;
 import org.quorate.time.Moment;
 
 /** Several members that share one book of records, do each step at once, and write down what they do. */
@@ -166,7 +166,7 @@ final class TracedCluster {
         };
     }
 
-    private WalkResult operate(int node, ServiceName service, Operation operation) {
+    private TraversalResult operate(int node, ServiceName service, Operation operation) {
         String word = switch (operation) {
             case START -> "start";
             case STOP -> "stop";
@@ -178,7 +178,7 @@ final class TracedCluster {
         };
         int bits = told(node, service, word).orElse(0);
         trace.accept("  [" + node + "] OP " + word + " " + service + " -> " + bits);
-        return new WalkResult(BY_BITS.contains(operation) || bits == 0 ? bits : WalkResult.FAILURE);
+        return new TraversalResult(BY_BITS.contains(operation) || bits == 0 ? bits : TraversalResult.FAILURE);
     }
 
     private Answer ask(int node, ServiceName service, int target, ServiceRequest request) {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.api.rgmanager.ServiceName;
-import org.quorate.api.rgmanager.ServiceRecord;
-import org.quorate.api.rgmanager.ServiceRequest;
-import org.quorate.api.rgmanager.ServiceResult;
-import org.quorate.api.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 
 /** Reads commands such as {@code req 1 enable service:a}, has them done, and gives the trace. */

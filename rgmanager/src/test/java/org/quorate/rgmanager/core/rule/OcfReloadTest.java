@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agents.OcfName;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.change.Delta;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.Xml;
-import org.quorate.rgmanager.core.walk.CheckSlots;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkStep;
 import org.quorate.time.Moment;
 
 /** Which changes of an OCF agent's parameters are reloaded, and by which call. */
@@ -45,9 +45,9 @@ class OcfReloadTest {
         var now = read(metaData, parameter + "='2'");
         old.tree().adopt(old.tree().roots().getFirst());
         var delta = Delta.mark(old, now);
-        var made = walk(old, Operation.CONDITIONAL_STOP);
+        var made = traverse(old, Operation.CONDITIONAL_STOP);
         delta.carryOver();
-        made.addAll(walk(now, Operation.CONDITIONAL_START));
+        made.addAll(traverse(now, Operation.CONDITIONAL_START));
         assertThat(made).containsExactly(calls.split(" "));
     }
 
@@ -60,16 +60,17 @@ class OcfReloadTest {
                 + " type='T' " + parameter + "/></service></rm></cluster>"), reader.rules(), Defaults.FOR_INLINE);
     }
 
-    private static List<String> walk(ResourceConfiguration by, Operation operation) {
+    private static List<String> traverse(ResourceConfiguration by, Operation operation) {
         var made = new ArrayList<String>();
-        var walk = TreeWalk.of(by.tree(), operation, by.tree().roots().getFirst().resource(), CheckSlots.unlimited());
-        var step = walk.next(Moment.START);
-        while (!(step instanceof WalkStep.Finished)) {
-            if (step instanceof WalkStep.RunAgent call) {
+        var traversal = TreeTraversal.of(by.tree(), operation, by.tree().roots().getFirst().resource(),
+                CheckSlots.unlimited());
+        var step = traversal.next(Moment.START);
+        while (!(step instanceof TraversalStep.Finished)) {
+            if (step instanceof TraversalStep.RunAgent call) {
                 made.add(call.operation());
-                step = walk.on(new WalkStep.OperationEnded(call.node(), 0), Moment.START);
+                step = traversal.on(new TraversalStep.OperationEnded(call.node(), 0), Moment.START);
             } else {
-                step = walk.next(Moment.START);
+                step = traversal.next(Moment.START);
             }
         }
         return made;

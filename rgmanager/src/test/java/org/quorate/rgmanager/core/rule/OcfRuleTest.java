@@ -12,17 +12,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agents.OcfName;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.change.Delta;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TraversalStep.OperationEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.tree.Xml;
-import org.quorate.rgmanager.core.walk.CheckSlots;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkStep;
-import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
 /** Resources that OCF agents run, from cluster.conf to what the agents are told. */
@@ -145,12 +145,12 @@ class OcfRuleTest {
     void anAgentThatNeedsRolesIsNeverStarted() {
         ResourceConfiguration configuration = read("<service name='web'>"
                 + "<ocf provider='heartbeat' type='Stateful' name='s'/></service>");
-        TreeWalk walk = walk(configuration, Operation.START);
-        WalkStep step = walk.next(Moment.START);
-        step = walk.on(new OperationEnded(((RunAgent) step).node(), 0), Moment.START);
-        assertThat(step).isInstanceOfSatisfying(WalkStep.Complain.class, said ->
+        TreeTraversal traversal = traverse(configuration, Operation.START);
+        TraversalStep step = traversal.next(Moment.START);
+        step = traversal.on(new OperationEnded(((RunAgent) step).node(), 0), Moment.START);
+        assertThat(step).isInstanceOfSatisfying(TraversalStep.Complain.class, said ->
                 assertThat(said.line()).startsWith("ocf:s cannot be started: it serves only after a promotion"));
-        assertThat(walk.next(Moment.START)).isInstanceOfSatisfying(WalkStep.Finished.class,
+        assertThat(traversal.next(Moment.START)).isInstanceOfSatisfying(TraversalStep.Finished.class,
                 end -> assertThat(end.result().failure()).isTrue());
     }
 
@@ -168,9 +168,10 @@ class OcfRuleTest {
         assertThat(configuration.tree().roots().getFirst().children()).extracting(TreeNode::resource)
                 .extracting(r -> r.name() + " " + r.refusal().isPresent())
                 .containsExactly("second true", "third false");
-        TreeWalk walk = walk(configuration, Operation.START);
-        WalkStep step = walk.on(new OperationEnded(((RunAgent) walk.next(Moment.START)).node(), 0), Moment.START);
-        assertThat(step).isInstanceOfSatisfying(WalkStep.Complain.class, said ->
+        TreeTraversal traversal = traverse(configuration, Operation.START);
+        TraversalStep step = traversal.on(new OperationEnded(((RunAgent) traversal.next(Moment.START)).node(), 0),
+                Moment.START);
+        assertThat(step).isInstanceOfSatisfying(TraversalStep.Complain.class, said ->
                 assertThat(said.line()).startsWith("ocf:second cannot be started: its ip \"10.0.0.9\""));
     }
 
@@ -217,21 +218,21 @@ class OcfRuleTest {
                 + "<ocf provider='heartbeat' type='IPaddr2' name='vip' ip='10.0.0.9'/></service>");
         var codes = Map.of("start", start, "stop", 1, "monitor", monitor);
 
-        fails(walk(configuration, Operation.START), codes);
+        fails(traverse(configuration, Operation.START), codes);
 
-        assertThat(fails(walk(configuration, Operation.STOP), codes)).isEqualTo(!stopped);
+        assertThat(fails(traverse(configuration, Operation.STOP), codes)).isEqualTo(!stopped);
     }
 
-    private static boolean fails(TreeWalk walk, Map<String, Integer> codes) {
-        WalkStep step = walk.next(Moment.START);
+    private static boolean fails(TreeTraversal traversal, Map<String, Integer> codes) {
+        TraversalStep step = traversal.next(Moment.START);
         while (step instanceof RunAgent run) {
             boolean ocf = run.type().equals("ocf");
             if (ocf) {
                 assertThat(run.environment()).containsEntry("OCF_RESKEY_CRM_meta_interval", "0");
             }
-            step = walk.on(new OperationEnded(run.node(), ocf ? codes.get(run.operation()) : 0), Moment.START);
+            step = traversal.on(new OperationEnded(run.node(), ocf ? codes.get(run.operation()) : 0), Moment.START);
         }
-        return ((WalkStep.Finished) step).result().failure();
+        return ((TraversalStep.Finished) step).result().failure();
     }
 
     private static RunAgent run(String ocf, String operation, int depth) {
@@ -240,8 +241,8 @@ class OcfRuleTest {
         return RunAgent.of(node, operation, depth).orElseThrow();
     }
 
-    private static TreeWalk walk(ResourceConfiguration configuration, Operation operation) {
-        return TreeWalk.of(configuration.tree(), operation, configuration.tree().roots().getFirst().resource(),
+    private static TreeTraversal traverse(ResourceConfiguration configuration, Operation operation) {
+        return TreeTraversal.of(configuration.tree(), operation, configuration.tree().roots().getFirst().resource(),
                 CheckSlots.unlimited());
     }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.rgmanager.core.traversal.CheckSlots;
+import org.quorate.rgmanager.core.traversal.Operation;
+import org.quorate.rgmanager.core.traversal.TraversalStep;
+import org.quorate.rgmanager.core.traversal.TraversalStep.OperationEnded;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.core.traversal.TreeTraversal;
 import org.quorate.rgmanager.core.tree.ResourceConfiguration.Defaults;
-import org.quorate.rgmanager.core.walk.CheckSlots;
-import org.quorate.rgmanager.core.walk.Operation;
-import org.quorate.rgmanager.core.walk.TreeWalk;
-import org.quorate.rgmanager.core.walk.WalkStep;
-import org.quorate.rgmanager.core.walk.WalkStep.OperationEnded;
-import org.quorate.rgmanager.core.walk.WalkStep.RunAgent;
 import org.quorate.time.Moment;
 
 /** Resources whose agent is not installed. */
@@ -44,32 +44,32 @@ class AbsentResourceTest {
                 .isEmpty();
     }
 
-    private static List<String> walk(ResourceConfiguration configuration, Operation operation) {
+    private static List<String> traverse(ResourceConfiguration configuration, Operation operation) {
         var said = new ArrayList<String>();
         var root = configuration.tree().roots().getFirst().resource();
-        var walk = TreeWalk.of(configuration.tree(), operation, root, CheckSlots.unlimited());
-        var step = walk.next(Moment.START);
-        while (!(step instanceof WalkStep.Finished)) {
+        var traversal = TreeTraversal.of(configuration.tree(), operation, root, CheckSlots.unlimited());
+        var step = traversal.next(Moment.START);
+        while (!(step instanceof TraversalStep.Finished)) {
             said.add(step instanceof RunAgent run ? run.line() : step.toString());
-            step = step instanceof RunAgent run ? walk.on(new OperationEnded(run.node(), 0), Moment.START)
-                    : walk.next(Moment.START);
+            step = step instanceof RunAgent run ? traversal.on(new OperationEnded(run.node(), 0), Moment.START)
+                    : traversal.next(Moment.START);
         }
-        said.add(((WalkStep.Finished) step).result().success() ? "success" : "failure");
+        said.add(((TraversalStep.Finished) step).result().success() ? "success" : "failure");
         return said;
     }
 
     @Test
     void neitherStartsNorKeepsOthersFromBeingStopped() {
         var configuration = read("<drbd name='r0'><address address='1'/></drbd>", Defaults.FOR_INLINE);
-        assertThat(walk(configuration, Operation.START)).last().isEqualTo("failure");
-        assertThat(walk(configuration, Operation.STOP)).last().as("nothing of it ran").isEqualTo("success");
+        assertThat(traverse(configuration, Operation.START)).last().isEqualTo("failure");
+        assertThat(traverse(configuration, Operation.STOP)).last().as("nothing of it ran").isEqualTo("success");
     }
 
     @Test
     void cannotBeStoppedOnceItRan() {
         var configuration = read("<drbd name='r0'/>", Defaults.FOR_INLINE);
         configuration.tree().adopt(configuration.tree().roots().getFirst());
-        assertThat(walk(configuration, Operation.STATUS)).last().as("it may well run on").isEqualTo("success");
-        assertThat(walk(configuration, Operation.STOP)).last().isEqualTo("failure");
+        assertThat(traverse(configuration, Operation.STATUS)).last().as("it may well run on").isEqualTo("success");
+        assertThat(traverse(configuration, Operation.STOP)).last().isEqualTo("failure");
     }
 }

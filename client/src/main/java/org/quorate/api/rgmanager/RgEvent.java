@@ -1,7 +1,0 @@
-package org.quorate.api.rgmanager;
-
-/** An event that rgmanager sends to subscribers. */
-public sealed interface RgEvent {
-    /** Something was written of a service. */
-    record ServiceChanged(ServiceRecord record) implements RgEvent {}
-}

@@ -1,0 +1,88 @@
+package org.quorate.protocol.ccs;
+
+import java.util.Objects;
+
+/** A request to the local ccsd. */
+public sealed interface CcsRequest {
+    /** Asks for the configuration in force: {@link CcsReply.Document}. */
+    record DocumentQuery() implements CcsRequest {}
+
+    /**
+     * Asks for the configuration to join the cluster with. While this node was in none, the others may have brought a
+     * newer one into force: ccsd asks them first, as when it starts. Answered with {@link CcsReply.Document}.
+     */
+    record JoinQuery() implements CcsRequest {}
+
+    /** Asks to be told {@link CcsEvent}s from now on; answered with {@link CcsReply.Document}. */
+    record Subscribe() implements CcsRequest {}
+
+    /** Asks for {@link CcsReply.Status}. */
+    record StatusQuery() implements CcsRequest {}
+
+    /**
+     * Brings a newer configuration to all members or to none; answered with {@link CcsReply.Updated}, or refused with
+     * the reason of each node that would not take it.
+     *
+     * @param document all bytes of the new cluster.conf
+     * @param login    who gives it, as far as the program knows; for the history
+     * @param how      such as {@code update} or {@code rollback to version 5}; for the history
+     * @param force    whether it is to come into force in spite of what it does to the cluster that runs
+     */
+    record Update(byte[] document, String login, String how, boolean force) implements CcsRequest {
+        public Update {
+            login = Objects.requireNonNullElse(login, "");
+            how = Objects.requireNonNullElse(how, "update");
+        }
+
+        /** An update that is refused where it would harm the cluster that runs. */
+        public Update(byte[] document, String login, String how) {
+            this(document, login, how, false);
+        }
+
+        /** An update by nobody in particular. */
+        public Update(byte[] document) {
+            this(document, "", "update");
+        }
+    }
+
+    /**
+     * Takes the file on this node's disk into force where it is newer than what is, as {@code cman_tool version -r}
+     * does; answered with {@link CcsReply.Document} where it is not newer, else like {@link Update}.
+     *
+     * @param version only a file of this version; 0 for any
+     */
+    record Reload(int version) implements CcsRequest {}
+
+    /**
+     * Has every member check whether it would take a newer configuration, and changes nothing; answered with
+     * {@link CcsReply.DryRunEnded}.
+     *
+     * @param document all bytes of the new cluster.conf
+     */
+    record DryRun(byte[] document) implements CcsRequest {}
+
+    /** Asks what each node of the configuration has: {@link CcsReply.Nodes}. */
+    record NodesQuery() implements CcsRequest {}
+
+    /** Asks for what was in force on this node: {@link CcsReply.History}. */
+    record HistoryQuery() implements CcsRequest {}
+
+    /**
+     * Asks for a configuration that this node has; answered with {@link CcsReply.Document}, or refused.
+     *
+     * @param which a version of the history, {@code active} or {@code disk}
+     */
+    record VersionQuery(String which) implements CcsRequest {}
+
+    /**
+     * Replaces the cluster key on all members, or finishes an interrupted change; answered with
+     * {@link CcsReply.KeyChanged}, or refused.
+     */
+    record ChangeKey() implements CcsRequest {}
+
+    /** Asks for the active configuration with placeholders for all that may be secret: {@link CcsReply.Document}. */
+    record OutlineQuery() implements CcsRequest {}
+
+    /** Asks for {@link CcsReply.Readiness}. A member that takes longer than the limit is reported as unchecked. */
+    record ReadinessQuery(long limitMillis) implements CcsRequest {}
+}

@@ -1,8 +1,0 @@
-package org.quorate.simulation.daemon;
-
-import org.quorate.api.cman.NodeId;
-import org.quorate.dlm.core.message.PeerMessage;
-import org.quorate.simulation.world.SimulatedProcess;
-
-/** A message between lock daemons on its way. */
-public record PeerEnvelope(NodeId from, SimulatedProcess sender, long epoch, PeerMessage message) {}

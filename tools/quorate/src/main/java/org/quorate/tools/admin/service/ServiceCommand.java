@@ -1,0 +1,293 @@
+package org.quorate.tools.admin.service;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.event.EventKinds;
+import org.quorate.event.read.HistoryReader;
+import org.quorate.prediction.Plan;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.system.Paths;
+import org.quorate.tools.admin.agents.Agents;
+import org.quorate.tools.admin.change.ActiveConfig;
+import org.quorate.tools.admin.change.ChangeOptions;
+import org.quorate.tools.admin.change.ConfigChange;
+import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.Names;
+import org.quorate.tools.admin.change.PlannedChange;
+import org.quorate.tools.admin.change.Settings;
+import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.admin.check.HealthReport;
+import org.quorate.tools.cli.ClockText;
+import org.quorate.tools.cli.JsonText;
+import org.quorate.tools.service.ClustatFilter;
+import org.quorate.tools.service.ClustatJson;
+import org.quorate.tools.service.ClusterView;
+import org.quorate.tools.service.ExplanationQuery;
+import org.quorate.tools.service.Seconds;
+import org.quorate.tools.service.WhyText;
+import org.quorate.wording.Phrase;
+import org.quorate.wording.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command lines of {@code quorate service}. */
+@Command(name = "service", description = "Add, change, start, stop, move or explain a service.")
+public final class ServiceCommand {
+    private static final String SERVICE = "SERVICE";
+    private static final String NODE = "NODE";
+    private static final String RESOURCE = "RESOURCE";
+    private static final String OPTIONAL = "0..1";
+
+    @Spec
+    private CommandSpec spec;
+
+    private interface Edit {
+        Draft of(ServiceDrafts drafts) throws IOException;
+    }
+
+    private interface DiskEdit {
+        Draft of(ServiceDrafts drafts, StableNames names) throws IOException;
+    }
+
+    /** For picocli. */
+    public ServiceCommand() {}
+
+    @Command(name = "add", description = "Add a service, or add resources to one. They start in the order given.",
+            footer = "%nExample:%nquorate service add web ip address=192.168.100.30 systemd unit=nginx.service")
+    int add(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "AGENT|KEY=VALUE", description = "The settings"
+                    + " before the first agent are the service's.") List<String> words,
+            @Option(names = "--before", paramLabel = RESOURCE, description = "Start them right before this one.")
+            Optional<String> before,
+            @Option(names = "--after", paramLabel = RESOURCE, description = "Start them right after it, and not last.")
+            Optional<String> after) throws IOException, InterruptedException {
+        if (before.isPresent() && after.isPresent()) {
+            throw new WrongInput("give either --before or --after");
+        }
+        var place = before.or(() -> after).map(resource -> new ServiceDrafts.Place(resource, before.isPresent()));
+        var parsed = ResourceWords.parse(ServiceName.parse(service).name(), words, new Agents(Paths.ofSystem()));
+        return editDisks(options, "add", service, (drafts, names) -> drafts.add(names.in(parsed), place));
+    }
+
+    @Command(name = "remove", description = "Stop a service, or one of its resources, and remove it.")
+    int remove(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return edit(options, "remove", service, drafts -> drafts.remove(resource));
+    }
+
+    @Command(name = "set", description = "Change settings of a service, or of one of its resources.")
+    int set(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "[RESOURCE] KEY=VALUE",
+                    description = "An empty value removes a setting.") List<String> words,
+            @Option(names = "--check", paramLabel = "TIME", description = "How often the resource is checked.")
+            Optional<String> check,
+            @Option(names = "--limit", paramLabel = "ACTION=TIME", description = "The timeout of one of its actions.")
+            Optional<String> limit) throws IOException, InterruptedException {
+        var resource = Optional.of(words.getFirst()).filter(word -> !Settings.isOne(word));
+        var settings = Settings.parse(words.subList(resource.isPresent() ? 1 : 0, words.size()));
+        if (check.isPresent() || limit.isPresent() ? resource.isEmpty() : settings.isEmpty()) {
+            throw new WrongInput("give KEY=VALUE, or a resource and --check or --limit");
+        }
+        var interval = time("--check", check);
+        var timeout = limit.isPresent() ? Optional.of(ActionLimit.parse(limit.get())) : Optional.<ActionLimit>empty();
+        return editDisks(options, "set", service, (drafts, names) -> {
+            var draft = check.isEmpty() ? drafts.file() : drafts.checkEvery(resource.orElseThrow(), interval);
+            if (timeout.isPresent()) {
+                draft = new ServiceDrafts(draft, service).limit(resource.orElseThrow(), timeout.get());
+            }
+            var stable = resource.isEmpty() ? settings : names.in(drafts.typeOf(resource.get()), settings);
+            return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, stable);
+        });
+    }
+
+    @Command(name = "prefer", description = "Let a service prefer these nodes, in this order. Without any, end that.")
+    int prefer(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = NODE) List<String> nodes)
+            throws IOException, InterruptedException {
+        return edit(options, "prefer", service, drafts -> drafts.prefer(nodes == null ? List.of() : nodes));
+    }
+
+    @Command(name = "start", description = "Start a service where its rules place it, or on the given node.")
+    int start(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
+            @Option(names = "--old-data", description = "Promote although an absent node may have newer data.")
+            boolean oldData) throws IOException, InterruptedException {
+        return options.run(paths -> oldData ? new ServiceOrders(paths, service).startWithOldData(node)
+                : new ServiceOrders(paths, service).start(node));
+    }
+
+    @Command(name = "stop", description = "Stop a service until you start it, also over a power cut.")
+    int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Option(names = "--stopped", description = "Its stop keeps failing, and you have stopped it by hand.")
+            boolean byHand) throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
+            if (removed.isPresent()) {
+                return byHand ? removed.get().confirmStopped() : removed.get().stop();
+            }
+            var orders = new ServiceOrders(paths, service);
+            return byHand ? orders.confirmStopped() : orders.stop();
+        });
+    }
+
+    @Command(name = "move", description = "Move a service, or switch its primary over. No rule stays behind.")
+    int move(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).move(node));
+    }
+
+    @Command(name = "restart", description = "Restart a service, its instances in turn, or one of its resources.")
+    int restart(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource,
+            @Option(names = "--on", paramLabel = NODE, description = "Only this node's instance, without a switchover.")
+            Optional<String> node,
+            @Option(names = "--in-place", description = "All instances in turn, without a switchover.")
+            boolean inPlace) throws IOException, InterruptedException {
+        if (resource.isPresent() && node.isPresent()) {
+            throw new WrongInput("give either a resource or --on");
+        } else if (inPlace && (resource.isPresent() || node.isPresent())) {
+            throw new WrongInput("'--in-place' restarts all instances; leave out the resource and '--on'");
+        } else if (inPlace) {
+            return options.run(paths -> new ServiceOrders(paths, service).restartInPlace());
+        }
+        return options.run(paths -> node.isPresent() ? new ServiceOrders(paths, service).restartOn(node.get())
+                : new ServiceOrders(paths, service).restart(resource));
+    }
+
+    @Command(name = "ban", description = "Keep a service off a node, and move it away if it runs there.")
+    int ban(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(paramLabel = NODE) String node,
+            @Option(names = "--for", paramLabel = "TIME", description = "End the ban after this, such as 2h.")
+            Optional<String> lasting) throws IOException, InterruptedException {
+        var time = time("--for", lasting);
+        if (lasting.isPresent() && time.isZero()) {
+            throw new WrongInput("'--for' must be at least 1 s; leave it out for a ban without an end");
+        }
+        return options.run(paths -> new ServiceOrders(paths, service).ban(node, time));
+    }
+
+    @Command(name = "clear", description = "Lift a service's bans, and forget its failures.")
+    int clear(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
+            @Option(names = {"-k", "--keep-bans"}, description = "Only forget the failures.") boolean keepBans)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).clear(node, keepBans));
+    }
+
+    @Command(name = "overrule", description = "Let a probe's finding on a node not count. If it is right, the service"
+            + " can then run twice.", footer = "To overrule it for good, set __no_probe_on=NODE on the resource.")
+    int overrule(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(paramLabel = NODE, description = "The node on which it was found.") String node)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).overrule(node));
+    }
+
+    @Command(name = "accept-disk", description = "Let a service start on a disk or volume group that has replaced the"
+            + " stored one.", footer = "First make sure that the configured name leads to the new disk on all nodes.")
+    int acceptDisk(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE, description = "Without one, all disks of the service.")
+            Optional<String> resource) throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).acceptDisk(resource));
+    }
+
+    @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")
+    int pause(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).pause(resource));
+    }
+
+    @Command(name = "resume", description = "End that pause, and apply the changes that have waited for it.")
+    int resume(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
+            return removed.isPresent() && resource.isEmpty() ? removed.get().stop()
+                    : new ServiceOrders(paths, service).resume(resource);
+        });
+    }
+
+    @Command(name = "unlock", description = "Let services start again after 'clusvcadm -l'.")
+    int unlock(@Mixin ChangeOptions options) throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            var status = active.quorateStatus();
+            return status.servicesKnown() && !status.locked() ? PlannedChange.none("Starts are not locked.")
+                    : active.planned(List.of(new Plan.Step(Plan.Action.UNLOCK, "", "")));
+        });
+    }
+
+    @Command(name = "why", description = "Explain why a service runs where it does, or does not run.")
+    int why(@Parameters(paramLabel = SERVICE) String service,
+            @Option(names = "--json", description = "Print JSON.") boolean json)
+            throws IOException {
+        var paths = Paths.ofSystem();
+        var name = Names.nameOf(Names.ofActive(paths).service(service));
+        var explanation = switch (ExplanationQuery.ask(paths, name, json ? Wording.RHCS : Wording.QUORATE)) {
+            case ExplanationQuery.Why(var why) -> why;
+            case ExplanationQuery.Unknown(var line) -> throw new IOException(line);
+        };
+        var view = ClusterView.of(paths);
+        var failure = new HistoryReader(paths, "quorate").lastFailure(name.text(), HistoryReader.LIMIT);
+        var out = spec.commandLine().getOut();
+        out.print(json ? new ClustatJson(view, new ClustatFilter(Optional.empty(), Optional.of(name.text()), false),
+                Optional.of(explanation)).documentWith(JsonText.object("lastFailure", failure.map(one ->
+                        JsonText.object("atMs", one.atMillis(), "values", EventKinds.valuesOf(one.event())))
+                        .orElse(null)))
+                : new WhyText(view, explanation, ClockText.local())
+                        .text(Wording.QUORATE, wordFor(explanation.record(), paths), failure));
+        out.flush();
+        return 0;
+    }
+
+    /** The record of a service that was given up is that of a stopped one; only the status tells them apart. */
+    private static String wordFor(ServiceRecord record, Paths paths) {
+        String word = Wording.QUORATE.text(Phrase.state(record.state()));
+        if (!record.is(ServiceState.DISABLED)) {
+            return word;
+        }
+        var status = HealthReport.ofPresent(paths, HistoryReader.LIMIT, System.currentTimeMillis()).status();
+        return status.services().stream().filter(one -> one.name().equals(record.name().text()))
+                .filter(status::isGivenUp).findFirst().map(status::wordFor).orElse(word);
+    }
+
+    /** The names by which these commands know the resources of a service; none if there is no such service. */
+    public static List<String> resourceNames(Names names, String service) {
+        return names.findService(service).map(ServiceDrafts::resourceNames).orElse(List.of());
+    }
+
+    private static int edit(ChangeOptions options, String verb, String service, Edit edit)
+            throws IOException, InterruptedException {
+        return editDisks(options, verb, service, (drafts, _) -> edit.of(drafts));
+    }
+
+    private static int editDisks(ChangeOptions options, String verb, String service, DiskEdit edit)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            var names = StableNames.ofThisNode(active.names().root());
+            var change = new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service), names),
+                    "quorate service " + verb).plan();
+            return change.with(names.effect().and(change.effect()));
+        });
+    }
+
+    private static Duration time(String option, Optional<String> text) throws WrongInput {
+        try {
+            return text.map(given -> Seconds.parse(option, given)).orElse(Duration.ZERO);
+        } catch (IllegalArgumentException wrong) {
+            throw new WrongInput(wrong.getMessage());
+        }
+    }
+}
