@@ -138,12 +138,12 @@ final class CcsdLoop implements Closeable {
         this.keyChange = new KeyChange(name, keys, peers, () -> view.epoch(), () -> active.document().config());
         this.keyWatch = new KeyWatch(paths, keys, peers, programs::others);
         this.status = new StatusQueries(paths, name, () -> active.document(), programs::state,
-                StatusQueries.Peers.of(peers), keyWatch::problem);
+                peers::ask, keyWatch::problem);
         var eventNodes = new EventNodes(name,
                 () -> active.document().config().nodes().stream().map(NodeConfig::name).toList(), programs::members);
         this.recorder = new EventRecorder(paths);
-        this.eventKeeper = new EventKeeper(paths, eventNodes, StatusQueries.Peers.of(peers));
-        this.events = new EventQueries(paths, eventNodes, StatusQueries.Peers.of(peers));
+        this.eventKeeper = new EventKeeper(paths, eventNodes, peers::ask);
+        this.events = new EventQueries(paths, eventNodes, peers::ask);
     }
 
     /** Before the start. The follower gets the active configuration and each later one, and must not block. */

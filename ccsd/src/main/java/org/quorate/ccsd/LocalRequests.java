@@ -19,15 +19,13 @@ import org.quorate.margin.Margins;
 import org.quorate.protocol.ccs.CcsEvent;
 import org.quorate.protocol.ccs.CcsReply;
 import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeState;
 import org.quorate.protocol.ccs.NodeState.Copy;
 import org.quorate.redaction.Withheld;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
@@ -66,6 +64,7 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
 
     @Override
     public void received(Session<CcsReply, CcsEvent> session, long id, CcsRequest request) {
+        boolean root = session.caller().root();
         switch (request) {
             case CcsRequest.DocumentQuery() -> session.reply(id, document());
             case CcsRequest.JoinQuery() -> join(session, id);
@@ -88,45 +87,28 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case CcsRequest.VersionQuery(var which) -> version(session, id, which);
             case CcsRequest.ChangeKey() -> changeKey(session, id);
             case CcsRequest.OutlineQuery() -> session.reply(id, loop.status().outline());
-            case CcsRequest.ReadinessQuery(long limit) -> session.reply(id, new CcsReply.Readiness(
-                    probes(session.caller(), limit).stream().map(MemberProbes::readiness).toList()));
+            case CcsRequest.ProbesQuery(long limit) -> session.reply(id, new CcsReply.Probes(root
+                    ? loop.status().probes(members(), limit)
+                    : loop.status().sharedProbes(members(), limit).stream().map(Withheld::from).toList()));
+            case CcsRequest.EventsQuery query ->
+                    session.reply(id, root ? loop.events().all(query) : loop.events().withheld(query));
+            case MemberRequest.MarginsQuery query -> session.reply(id, new MemberReply.MarginsKept(root
+                    ? loop.status().margins().all(members(), query)
+                    : Withheld.from(loop.status().margins().shared(members(), query))));
+            case MemberRequest.ResourcesQuery() -> session.reply(id, root ? loop.status().resources().all(members())
+                    : loop.status().resources().shared(members()));
+            case MemberRequest.TestFencing() when !root ->
+                    session.refuse(id, new Refused("EPERM", "only root may test the fence devices"));
+            case MemberRequest.TestDraft _, MemberRequest.ChangeQuery _, CcsRequest.PeaksSeen _ when !root ->
+                    session.refuse(id, new Refused("EPERM", "only root may do that"));
+            case MemberRequest.TestFencing() -> session.reply(id, loop.status().testFencing(members()));
+            case MemberRequest.TestDraft draft -> session.reply(id, loop.status().testDraft(members(), draft));
+            case MemberRequest.ChangeQuery query -> session.reply(id, loop.status().changes().forward(query));
+            case CcsRequest.PeaksSeen(var peaks) -> {
+                loop.status().margins().record().add(peaks);
+                session.reply(id, new MemberReply.MarginsKept(Margins.NONE));
+            }
         }
-    }
-
-    @Override
-    public void receivedInternal(Session<CcsReply, CcsEvent> session, long id, InternalRequest request) {
-        if (request instanceof InternalRequest.ProbesQuery(long limit)) {
-            session.replyInternal(id, new InternalReply.Probes(probes(session.caller(), limit).stream()
-                    .map(one -> session.caller().root() ? one : Withheld.from(one)).toList()));
-        } else if (request instanceof InternalRequest.TestDraft draft && session.caller().root()) {
-            session.replyInternal(id, loop.status().testDraft(members(), draft));
-        } else if (request instanceof InternalRequest.ChangeQuery query && session.caller().root()) {
-            session.replyInternal(id, loop.status().changes().forward(query));
-        } else if (request instanceof InternalRequest.EventsQuery query) {
-            var events = loop.events();
-            session.replyInternal(id, session.caller().root() ? events.all(query) : events.withheld(query));
-        } else if (request instanceof InternalRequest.PeaksSeen(var peaks) && session.caller().root()) {
-            loop.status().margins().record().add(peaks);
-            session.replyInternal(id, new InternalReply.MarginsKept(Margins.NONE));
-        } else if (request instanceof InternalRequest.MarginsQuery query) {
-            var margins = loop.status().margins();
-            session.replyInternal(id, new InternalReply.MarginsKept(session.caller().root()
-                    ? margins.all(members(), query) : Withheld.from(margins.shared(members(), query))));
-        } else if (request instanceof InternalRequest.ResourcesQuery) {
-            var states = loop.status().resources();
-            session.replyInternal(id, session.caller().root() ? states.all(members()) : states.shared(members()));
-        } else if (!(request instanceof InternalRequest.TestFencing)) {
-            session.refuse(id, InternalProtocol.UNKNOWN);
-        } else if (session.caller().root()) {
-            session.replyInternal(id, loop.status().testFencing(members()));
-        } else {
-            session.refuse(id, new Refused("EPERM", "only root may test the fence devices"));
-        }
-    }
-
-    private List<MemberProbes> probes(Session.Caller caller, long limitMillis) {
-        return caller.root() ? loop.status().probes(members(), limitMillis)
-                : loop.status().sharedProbes(members(), limitMillis);
     }
 
     List<String> members() {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import org.quorate.config.ClusterConfig;
 import org.quorate.protocol.cman.CmanProtocol;
-import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.system.Paths;
 import org.quorate.votes.PredictionVotes;
@@ -24,9 +23,9 @@ record NextQuorum(Paths paths) {
         return ServiceLoader.load(QuorumModel.class).findFirst().flatMap(model -> {
             try (var cman = FrameClient.local(paths.socket("cmand"), CmanProtocol.LOCAL, Hello.of("ccsd"),
                     FrameClient.Listener.none(), LIMIT)) {
-                return cman.call(new CmanRequest.StatusQuery(), LIMIT) instanceof CmanReply.Status status
-                        && cman.call(new CmanRequest.NodesQuery(), LIMIT) instanceof CmanReply.Nodes nodes
-                        ? model.running(now, status, nodes.records()).proposed(next) : Optional.empty();
+                var status = cman.ask(new CmanRequest.StatusQuery(), LIMIT);
+                return model.running(now, status, cman.ask(new CmanRequest.NodesQuery(), LIMIT).records())
+                        .proposed(next);
             } catch (IOException | RefusedException away) {
                 return Optional.empty();
             }

@@ -9,12 +9,11 @@ import org.quorate.ccsd.file.Document.UnusableException;
 import org.quorate.protocol.ccs.CcsEvent;
 import org.quorate.protocol.ccs.CcsPeerReply;
 import org.quorate.protocol.ccs.CcsPeerRequest;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 
@@ -30,6 +29,7 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
 
     @Override
     public void received(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest request) {
+        var speaker = session.client().node();
         switch (request) {
             case CcsPeerRequest.Fetch() -> {
                 var now = loop.active();
@@ -39,62 +39,33 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
                         programs.ring()));
             }
             case CcsPeerRequest.Stage stage -> stage(session, id, stage);
-            case CcsPeerRequest.StateQuery query -> session.reply(id, loop.status().answer(query));
+            case CcsPeerRequest.StateQuery() -> session.reply(id, new CcsPeerReply.State(programs.state()));
+            case CcsPeerRequest.OwnProbesQuery(long limit) -> session.reply(id, loop.status().ownProbes(limit));
+            case MemberRequest.MarginsQuery query ->
+                    session.reply(id, new MemberReply.MarginsKept(loop.status().margins().own(query)));
+            case MemberRequest.ResourcesQuery() -> session.reply(id, loop.status().resources().own());
+            // All others are only for the nodes of the active configuration.
+            case CcsPeerRequest _ when loop.active().document().config().node(speaker).isEmpty() ->
+                    session.refuse(id, new Refused("EPERM", speaker + " is not a node in the active configuration"));
             case CcsPeerRequest.Offer offer -> offer(session, id, offer);
             case CcsPeerRequest.ChangeKey change -> changeKey(session, id, change);
-        }
-    }
-
-    @Override
-    public void receivedInternal(Session<CcsPeerReply, CcsEvent> session, long id, InternalRequest request) {
-        if (request instanceof InternalRequest.OwnProbesQuery(long limit)) {
-            session.replyInternal(id, loop.status().ownProbes(limit));
-        } else if (request instanceof InternalRequest.TestDraft draft) {
-            if (!refusedAsUnknown(session, id)) {
-                session.replyInternal(id, loop.status().testOwnDraft(draft));
+            case MemberRequest.TestFencing() -> session.reply(id, loop.status().testOwnFencing());
+            case MemberRequest.TestDraft draft -> session.reply(id, loop.status().testOwnDraft(draft));
+            case MemberRequest.ChangeQuery query -> session.reply(id, loop.status().changes().answer(query));
+            case CcsPeerRequest.OwnEventsQuery query -> session.reply(id, loop.events().own(query));
+            case CcsPeerRequest.KeepEvents copies -> {
+                loop.eventKeeper().keep(speaker, copies);
+                session.reply(id, new MemberReply.Events(System.currentTimeMillis(), List.of()));
             }
-        } else if (request instanceof InternalRequest.ChangeQuery query) {
-            if (!refusedAsUnknown(session, id)) {
-                session.replyInternal(id, loop.status().changes().answer(query));
-            }
-        } else if (request instanceof InternalRequest.OwnEventsQuery query) {
-            if (!refusedAsUnknown(session, id)) {
-                session.replyInternal(id, loop.events().own(query));
-            }
-        } else if (request instanceof InternalRequest.KeepEvents copies) {
-            if (!refusedAsUnknown(session, id)) {
-                loop.eventKeeper().keep(session.client().node(), copies);
-                session.replyInternal(id, new InternalReply.Events(System.currentTimeMillis(), List.of()));
-            }
-        } else if (request instanceof InternalRequest.MarginsQuery query) {
-            session.replyInternal(id, new InternalReply.MarginsKept(loop.status().margins().own(query)));
-        } else if (request instanceof InternalRequest.ResourcesQuery) {
-            session.replyInternal(id, loop.status().resources().own());
-        } else if (!(request instanceof InternalRequest.TestFencing)) {
-            session.refuse(id, InternalProtocol.UNKNOWN);
-        } else if (!refusedAsUnknown(session, id)) {
-            session.replyInternal(id, loop.status().testOwnFencing());
         }
     }
 
     private void changeKey(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.ChangeKey change) {
-        if (refusedAsUnknown(session, id)) {
-            return;
-        }
         try {
             session.reply(id, new CcsPeerReply.Keys(loop.keyChange().take(change)));
         } catch (RefusedException refused) {
             session.refuse(id, refused.refused());
         }
-    }
-
-    private boolean refusedAsUnknown(Session<CcsPeerReply, CcsEvent> session, long id) {
-        var speaker = session.client().node();
-        boolean unknown = loop.active().document().config().node(speaker).isEmpty();
-        if (unknown) {
-            session.refuse(id, new Refused("EPERM", speaker + " is not a node in the active configuration"));
-        }
-        return unknown;
     }
 
     private void stage(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.Stage stage) {
@@ -116,9 +87,6 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
     }
 
     private void offer(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.Offer offer) {
-        if (refusedAsUnknown(session, id)) {
-            return;
-        }
         var speaker = session.client().node();
         try {
             var document = Document.of(offer.document(), speaker + ":cluster.conf");

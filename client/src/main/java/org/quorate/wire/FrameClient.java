@@ -142,6 +142,24 @@ public final class FrameClient<Q, R, E> implements Closeable {
     }
 
     /**
+     * Asks, and waits for the reply of the request's own type.
+     *
+     * @throws RefusedException when it is refused or declined
+     * @throws IOException      when the server is gone, or does not answer in time
+     */
+    @SuppressWarnings("unchecked")
+    public <A extends R> A ask(Asks<A> request, Duration limit) throws IOException, RefusedException {
+        R reply = call((Q) request, limit);
+        var type = request.replyType();
+        if (type.isInstance(reply)) {
+            return type.cast(reply);
+        } else if (reply instanceof Declining declining) {
+            throw new RefusedException(declining.refusal());
+        }
+        throw new IOException("unexpected reply from " + server.program());
+    }
+
+    /**
      * Asks and waits for the answer.
      *
      * @throws RefusedException when it is refused
@@ -149,7 +167,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
      */
     public R call(Q request, Duration limit) throws IOException, RefusedException {
         var answer = new CompletableFuture<Frame>();
-        ask(request, answer);
+        send(request, answer);
         try {
             var frame = answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             if (frame.kind() == Frame.Kind.ERROR) {
@@ -189,7 +207,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
             }
         });
         try {
-            ask(request, answer);
+            send(request, answer);
         } catch (IOException gone) {
             answer.completeExceptionally(gone);
         }
@@ -204,7 +222,7 @@ public final class FrameClient<Q, R, E> implements Closeable {
         connection.send(protocol.requests().frame(Frame.Kind.EVENT, 0, message));
     }
 
-    private void ask(Q request, CompletableFuture<Frame> answer) throws IOException {
+    private void send(Q request, CompletableFuture<Frame> answer) throws IOException {
         long id = lastId.incrementAndGet();
         awaited.put(id, answer);
         // Looked at after the put: either the reader finds this question, or we find that it has ended.

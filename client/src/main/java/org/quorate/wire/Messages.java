@@ -65,6 +65,11 @@ public final class Messages<M> {
         return this;
     }
 
+    /** Whether a frame carries one of these messages. */
+    public boolean has(Frame frame) {
+        return byNumber.containsKey(frame.type());
+    }
+
     /** The frame that carries a message. */
     public Frame frame(Frame.Kind kind, long id, M message) {
         var form = byClass.get(message.getClass());

@@ -10,6 +10,10 @@ import java.util.Objects;
  * @param remedy what to do about it; may be empty
  */
 public record Refused(String code, String what, String remedy) {
+    /** The answer to a request that a daemon does not know. The connection stays open. */
+    public static final Refused UNKNOWN = new Refused("ENOTSUP", "this daemon does not know the request",
+            "if it has been upgraded, restart it");
+
     public Refused {
         code = Objects.requireNonNullElse(code, "");
         what = Objects.requireNonNullElse(what, "");

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.quorate.cman.core.Membership;
 import org.quorate.cman.core.Summaries;
 import org.quorate.cman.core.message.CmanMessage;
@@ -36,9 +37,6 @@ import org.quorate.system.RefusalNote;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.Session;
 import org.slf4j.Logger;
@@ -86,9 +84,8 @@ final class CmandLoop implements Closeable {
         /** What was remembered with this number is on the disk, or has been waited for long enough. */
         record Remembered(long ticket) implements Input {}
 
-        /** A program asks something that is no API. */
-        record AskedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request)
-                implements Input {}
+        /** A program asks for something that is only read from the core. */
+        record Read(Session<CmanReply, CmanEvent> session, long id, Supplier<CmanReply> answer) implements Input {}
     }
 
     CmandLoop(Context context, String node, Membership core, GroupTransport group, CounterFile memory,
@@ -143,20 +140,12 @@ final class CmandLoop implements Closeable {
                 told.release(ticket);
                 yield List.of();
             }
-            case Input.AskedInternal(var session, var id, var request) -> {
-                var reply = answer(request);
-                told.then(() -> session.replyInternal(id, reply));
+            case Input.Read(var session, var id, var answer) -> {
+                var reply = answer.get();
+                told.then(() -> session.reply(id, reply));
                 yield List.of();
             }
         };
-    }
-
-    private InternalReply answer(InternalRequest request) {
-        if (request instanceof InternalRequest.SilencesQuery) {
-            return new InternalReply.Silences(core.silentDaemons());
-        }
-        return request instanceof InternalRequest.WatchdogQuery ? new InternalReply.Watchdog(core.watchdogProblem())
-                : new InternalReply.Exclusions(core.exclusions());
     }
 
     private List<MembershipEffect> decide(MembershipEvent event, Moment now) {
@@ -331,22 +320,18 @@ final class CmandLoop implements Closeable {
                         LOG.info("{} is silent, and its fence device says that it is off: it counts as failed", node);
                         group.isOff(node);
                     }
+                    case CmanRequest.ReportCutOff(var node, var through) -> {
+                        tell(new MembershipEvent.StorageCut(node, through));
+                        session.reply(id, new CmanReply.Noted());
+                    }
+                    case CmanRequest.ExclusionsQuery() ->
+                            loop.tell(new Input.Read(session, id, () -> new CmanReply.Exclusions(core.exclusions())));
+                    case CmanRequest.WatchdogQuery() -> loop.tell(
+                            new Input.Read(session, id, () -> new CmanReply.Watchdog(core.watchdogProblem())));
+                    case CmanRequest.SilencesQuery() ->
+                            loop.tell(new Input.Read(session, id, () -> new CmanReply.Silences(core.silentDaemons())));
                     default -> tell(new MembershipEvent.ClientAsked(numbers.get(session), id, request,
                             System.currentTimeMillis()));
-                }
-            }
-
-            @Override
-            public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest request) {
-                if (new StatusAccess().allowsInternal(request)) {
-                    loop.tell(new Input.AskedInternal(session, id, request));
-                } else if (!(request instanceof InternalRequest.ReportCutOff(var node, var through))) {
-                    session.refuse(id, InternalProtocol.UNKNOWN);
-                } else if (session.caller().root()) {
-                    tell(new MembershipEvent.StorageCut(node, through));
-                    session.replyInternal(id, new InternalReply.Noted());
-                } else {
-                    session.refuse(id, DENIED);
                 }
             }
 

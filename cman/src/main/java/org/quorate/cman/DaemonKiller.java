@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.protocol.cman.WatchedDaemon;
 import org.quorate.system.Paths;
 import org.quorate.system.ProcessOwner;
-import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.Trace;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.WatchedDaemon;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.WatchedDaemon;
 
 /** Records when a local daemon falls silent that can cost the node its membership, and when that is over. */
 final class DaemonTraces {

@@ -26,11 +26,11 @@ import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.WatchedDaemon;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.system.HeapSizing;
 import org.quorate.time.Clock;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
-import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

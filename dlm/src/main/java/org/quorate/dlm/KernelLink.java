@@ -19,10 +19,10 @@ import org.quorate.dlm.sysfs.KernelShell;
 import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
 import org.quorate.wire.Messages;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,10 +3,12 @@ package org.quorate.fenced;
 import java.io.IOException;
 import java.time.Duration;
 import org.quorate.fenced.core.state.FenceEffect.ReportCutOff;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.cman.CmanProtocol;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,11 +17,11 @@ final class CutOffReports implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CutOffReports.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private final InternalClient cmand;
+    private final LocalDaemon<CmanReply> cmand;
     private volatile boolean closed;
 
     CutOffReports(Paths paths) {
-        cmand = new InternalClient(paths.socket("cmand"), "fenced");
+        cmand = new LocalDaemon<>(paths.socket("cmand"), CmanProtocol.LOCAL, "fenced");
     }
 
     /** Does not block. A late report only delays the failover. */
@@ -38,7 +40,7 @@ final class CutOffReports implements AutoCloseable {
     private boolean arrives(ReportCutOff cut, boolean first) {
         String why = "it gives no answer; if it has been upgraded, restart it";
         try {
-            if (cmand.ask(new InternalRequest.ReportCutOff(cut.node(), cut.through())).isPresent()) {
+            if (cmand.ask(new CmanRequest.ReportCutOff(cut.node(), cut.through())).isPresent()) {
                 return true;
             }
         } catch (IOException | RefusedException failed) {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.quorate.fenced.core.state.FenceEvent;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.protocol.cman.Victim;
-import org.quorate.wire.internal.MethodTime;
+import org.quorate.protocol.fence.MethodTime;
 
 /** Describes the fence domain's events for {@code fence_tool dump} and the debug log. */
 final class EventText {

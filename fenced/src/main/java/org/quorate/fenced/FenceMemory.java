@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.fenced.core.state.FenceEvent.Recalled;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.MethodTime;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.MethodTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -17,11 +17,8 @@ import org.quorate.fencing.FenceLimits;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.fence.HeadStart;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.HeadStart;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 
@@ -82,44 +79,33 @@ final class LocalRequests implements FrameServer.Handler<FenceRequest, FenceRepl
             case FenceRequest.FailuresQuery() -> session.reply(id, failures.get());
             case FenceRequest.ServicesRunning(var count) ->
                     eventQueue.accept(new FenceEvent.ServicesCounted(Math.max(0, count)));
-        }
-    }
-
-    @Override
-    public void receivedInternal(Session<FenceReply, Void> session, long id, InternalRequest request) {
-        if (!session.caller().root()) {
-            session.refuse(id, new Refused("EACCES", "Permission denied"));
-            return;
-        }
-        switch (request) {
-            case InternalRequest.FenceTestsQuery() -> replyTests(session, id);
-            case InternalRequest.FencingTested(var answers) -> {
+            case FenceRequest.FenceTestsQuery() -> replyTests(session, id);
+            case FenceRequest.FencingTested(var answers) -> {
                 checks.reported(answers);
                 replyTests(session, id);
             }
-            case InternalRequest.FencingTimed(var time) -> {
+            case FenceRequest.FencingTimed(var time) -> {
                 eventQueue.accept(new FenceEvent.MethodTimed(time));
                 replyTests(session, id);
             }
-            case InternalRequest.VictimQuery(var node) -> named(session, id, node).ifPresent(name -> session
-                    .replyInternal(id, new InternalReply.VictimRuns(runs(name, Disproof.AFTER_SUCCESS).isPresent())));
-            case InternalRequest.IgnoreAnswers(var node) -> named(session, id, node).ifPresent(name -> {
+            case FenceRequest.VictimQuery(var node) -> named(session, id, node).ifPresent(name -> session
+                    .reply(id, new FenceReply.VictimRuns(runs(name, Disproof.AFTER_SUCCESS).isPresent())));
+            case FenceRequest.IgnoreAnswers(var node) -> named(session, id, node).ifPresent(name -> {
                 victims.apply(name).ifPresent(running::overrule);
-                session.replyInternal(id, new InternalReply.VictimRuns(false));
+                session.reply(id, new FenceReply.VictimRuns(false));
             });
-            case InternalRequest.LimitsQuery(var calls) -> {
+            case FenceRequest.LimitsQuery(var calls) -> {
                 var now = limits.get();
-                session.replyInternal(id,
-                        new InternalReply.Limits(now.config().version(), calls.stream().map(now::of).toList()));
+                session.reply(id,
+                        new FenceReply.Limits(now.config().version(), calls.stream().map(now::of).toList()));
             }
-            case InternalRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.replyInternal(id,
-                    new InternalReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));
-            default -> session.refuse(id, InternalProtocol.UNKNOWN);
+            case FenceRequest.TestFencing() -> checks.testNow().thenAccept(why -> session.reply(id,
+                    new FenceReply.Untested(why.isEmpty() ? Map.of() : Map.of("", why))));
         }
     }
 
     private void replyTests(Session<FenceReply, Void> session, long id) {
-        session.replyInternal(id, checks.tests(headStart.get().stream().toList()));
+        session.reply(id, checks.tests(headStart.get().stream().toList()));
     }
 
     private long ask(Session<FenceReply, Void> session, long id) {

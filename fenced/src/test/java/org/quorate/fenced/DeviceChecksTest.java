@@ -35,17 +35,17 @@ import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.DeviceAnswer;
 import org.quorate.protocol.fence.FenceClient;
 import org.quorate.protocol.fence.FenceProtocol;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.fence.MethodTime;
+import org.quorate.protocol.fence.MissingUnfence;
+import org.quorate.protocol.fence.PassedTest;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
-import org.quorate.wire.internal.DeviceAnswer;
-import org.quorate.wire.internal.MethodTime;
-import org.quorate.wire.internal.MissingUnfence;
-import org.quorate.wire.internal.PassedTest;
 
 /** Whether fencing would work is found out when the node enters the fence domain, and nobody is cut off by that. */
 class DeviceChecksTest {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.MethodTime;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.MethodTime;
 
 class FenceMemoryTest {
     @TempDir

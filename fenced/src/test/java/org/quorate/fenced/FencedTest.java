@@ -23,10 +23,10 @@ import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.Takeover.Kind;
+import org.quorate.protocol.cman.UnheardNode;
 import org.quorate.protocol.fence.FenceClient;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.UnheardNode;
 import org.slf4j.LoggerFactory;
 
 /** How the daemon starts, joins its domain, fences, and answers its clients. */

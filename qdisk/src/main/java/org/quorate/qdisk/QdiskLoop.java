@@ -22,6 +22,7 @@ import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.DiskGroups;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
@@ -30,7 +31,6 @@ import org.quorate.system.Rebooter;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DiskGroups;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,12 +9,12 @@ import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ManagerMembers;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.pulse.PulseQuestion;
 
 /** The connection to cmand: epochs and the managers' messages. It lasts as long as this process. */
 final class CmanLink implements Closeable {

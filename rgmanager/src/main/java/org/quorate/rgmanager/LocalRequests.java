@@ -13,9 +13,12 @@ import java.util.function.Supplier;
 import org.quorate.config.ClusterConfig;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.PredictorProcess;
+import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.redaction.Withheld;
@@ -23,11 +26,6 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.watch.CallLimits;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.ResourceFact;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.Session;
 import org.quorate.wording.Wording;
@@ -41,7 +39,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final RunningChecks checks;
     private final AgentRequests attributes;
     /** Is told of each request of root that may be an order. */
-    private final BiConsumer<Session<RgReply, RgEvent>, Object> orders;
+    private final BiConsumer<Session<RgReply, RgEvent>, RgRequest> orders;
     private final Supplier<CallLimits> limits;
     private final AtomicLong peerCalls = new AtomicLong();
     private final Map<Long, Open> open = new ConcurrentHashMap<>();
@@ -54,7 +52,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     }
 
     LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks,
-            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, Object> orders,
+            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, RgRequest> orders,
             Supplier<CallLimits> limits) {
         this.orders = orders;
         this.limits = limits;
@@ -66,59 +64,51 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
 
     @Override
     public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
-        boolean changes = switch (request) {
-            // A preview runs agents for their metadata, and shows values of cluster.conf.
-            case RgRequest.Act _, RgRequest.SetLock _, RgRequest.EffectQuery _ -> true;
-            case RgRequest.ServicesQuery _, RgRequest.ManagersQuery _, RgRequest.LockQuery _,
-                    RgRequest.ExplainQuery _, RgRequest.AgreedQuery _, RgRequest.Subscribe _,
-                    RgRequest.InstancesQuery _, RgRequest.SnapshotQuery _ -> false;
-        };
-        if (changes && !session.caller().root()) {
-            session.reply(id, NOT_ROOT);
-            return;
-        }
-        if (changes) {
+        if (isForRoot(request)) {
+            if (!session.caller().root()) {
+                session.reply(id, NOT_ROOT);
+                return;
+            }
             orders.accept(session, request);
         }
-        if (request instanceof RgRequest.Subscribe) {
-            subscribers.add(session);
-        }
-        long question = open(session, id);
-        if (request instanceof RgRequest.EffectQuery(var document)) {
-            answer(question, effectOf(document));
-        } else {
-            eventQueue.accept(new ServicesEvent.Asked(question, request));
-        }
-    }
-
-    @Override
-    public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
-        if (request instanceof InternalRequest.FactsQuery) {
-            eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
-        } else if (request instanceof InternalRequest.ResourcesQuery) {
-            eventQueue.accept(new ServicesEvent.ResourcesAsked(open(session, id)));
-        } else if (request instanceof InternalRequest.LimitsQuery(var calls) && session.caller().root()) {
-            var now = limits.get();
-            session.replyInternal(id,
-                    new InternalReply.Limits(now.configuration().version(), calls.stream().map(now::of).toList()));
-        } else if (request instanceof InternalRequest.ValueQuery(var node, var name) && session.caller().root()) {
-            session.replyInternal(id, new InternalReply.Value(attributes.value(node, name)));
-        } else if (request instanceof InternalRequest.SetValue write && session.caller().root()) {
-            set(session, id, write);
-        } else if (!(request instanceof InternalRequest.Order(var order))) {
-            session.refuse(id, InternalProtocol.UNKNOWN);
-        } else if (session.caller().root()) {
-            orders.accept(session, order);
-            eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
-        } else {
-            session.reply(id, NOT_ROOT);
+        switch (request) {
+            case ServiceOrder order -> eventQueue.accept(new ServicesEvent.Ordered(open(session, id), order));
+            case RgRequest.FactsQuery() -> eventQueue.accept(new ServicesEvent.FactsAsked(open(session, id)));
+            case RgRequest.ResourcesQuery() -> eventQueue.accept(new ServicesEvent.ResourcesAsked(open(session, id)));
+            case RgRequest.EffectQuery(var document) -> answer(open(session, id), effectOf(document));
+            case RgRequest.LimitsQuery(var calls) -> {
+                var now = limits.get();
+                session.reply(id,
+                        new RgReply.Limits(now.configuration().version(), calls.stream().map(now::of).toList()));
+            }
+            case RgRequest.ValueQuery(var node, var name) ->
+                    session.reply(id, new RgReply.Value(attributes.value(node, name)));
+            case RgRequest.SetValue write -> set(session, id, write);
+            default -> {
+                if (request instanceof RgRequest.Subscribe) {
+                    subscribers.add(session);
+                }
+                eventQueue.accept(new ServicesEvent.Asked(open(session, id), request));
+            }
         }
     }
 
-    private void set(Session<RgReply, RgEvent> session, long id, InternalRequest.SetValue write) {
+    private static boolean isForRoot(RgRequest request) {
+        return switch (request) {
+            // A preview runs agents for their metadata. It shows values of cluster.conf, as attributes and limits may.
+            case RgRequest.Act _, RgRequest.SetLock _, ServiceOrder _, RgRequest.SetValue _, RgRequest.EffectQuery _,
+                    RgRequest.ValueQuery _, RgRequest.LimitsQuery _ -> true;
+            case RgRequest.ServicesQuery _, RgRequest.ManagersQuery _, RgRequest.LockQuery _,
+                    RgRequest.ExplainQuery _, RgRequest.AgreedQuery _, RgRequest.Subscribe _,
+                    RgRequest.InstancesQuery _, RgRequest.SnapshotQuery _, RgRequest.FactsQuery _,
+                    RgRequest.ResourcesQuery _ -> false;
+        };
+    }
+
+    private void set(Session<RgReply, RgEvent> session, long id, RgRequest.SetValue write) {
         if (attributes.write(write.node(), write.name(), write.node().isEmpty(),
                 Optional.of(write.value()).filter(text -> !text.isEmpty()))) {
-            session.replyInternal(id, new InternalReply.Value(write.value()));
+            session.reply(id, new RgReply.Value(write.value()));
         } else {
             session.refuse(id, new Refused("EAGAIN", "the cluster has not confirmed " + write.name(),
                     "try again when it has quorum"));
@@ -162,7 +152,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     void answer(long question, ServiceFacts facts) {
         var asked = open.remove(question);
         if (asked != null) {
-            asked.session().replyInternal(asked.id(), new InternalReply.Facts(asked.session().caller().root()
+            asked.session().reply(asked.id(), new RgReply.Facts(asked.session().caller().root()
                     ? asked.wording().all(ServiceFacts.class, facts) : Withheld.from(facts)));
         }
     }
@@ -171,7 +161,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     void answer(long question, List<ResourceFact> resources) {
         var asked = open.remove(question);
         if (asked != null) {
-            asked.session().replyInternal(asked.id(), new InternalReply.Resources(resources));
+            asked.session().reply(asked.id(), new RgReply.Resources(resources));
         }
     }
 

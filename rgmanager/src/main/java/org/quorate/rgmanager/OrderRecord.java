@@ -17,8 +17,8 @@ import org.quorate.protocol.rgmanager.ServiceRequest;
  * @param nameOf the name of the node with an id
  */
 record OrderRecord(String user, String program, IntFunction<String> nameOf) {
-    /** The event for an {@link RgRequest} or a {@link ServiceOrder}. */
-    Optional<Ordered> of(Object request) {
+    /** The event for a request. */
+    Optional<Ordered> of(RgRequest request) {
         return switch (request) {
             case RgRequest.Act act when act.service() != null && act.request() != null ->
                     verb(act.request()).flatMap(verb -> of(verb, act.service(), node(act.target())));

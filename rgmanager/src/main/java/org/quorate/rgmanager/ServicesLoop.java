@@ -17,8 +17,12 @@ import org.quorate.event.store.EventRecorder;
 import org.quorate.margin.report.PeakReports;
 import org.quorate.prediction.PredictorProcess;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.WatchedDaemon;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.check.ReadinessTests;
@@ -41,9 +45,6 @@ import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
 import org.quorate.system.WriteQueue;
 import org.quorate.time.Clock;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
-import org.quorate.wire.pulse.WatchedDaemon;
 import org.quorate.wire.server.Session;
 import org.quorate.wording.Wording;
 import org.slf4j.Logger;
@@ -151,7 +152,7 @@ final class ServicesLoop implements Closeable {
     }
 
     /** On the loop's thread, which knows the nodes' names, and ahead of the order's effects. */
-    private void recordOrder(Session<RgReply, RgEvent> from, Object request) {
+    private void recordOrder(Session<RgReply, RgEvent> from, RgRequest request) {
         String program = from.client().program();
         var orders = new OrderRecord(from.caller().user(),
                 Wording.ofProgram(program) == Wording.MARKS ? Wording.QUORATE.program() : program, core::nameOf);

@@ -3,7 +3,6 @@ package org.quorate.rgmanager;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.redaction.Withheld;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** The part of rgmanager's protocol that is open to all local users. */
@@ -12,16 +11,11 @@ final class StatusAccess implements ReadOnlyServer.Access<RgRequest, RgReply> {
     public boolean allows(RgRequest request) {
         return request instanceof RgRequest.ServicesQuery || request instanceof RgRequest.ManagersQuery
                 || request instanceof RgRequest.LockQuery || request instanceof RgRequest.InstancesQuery
-                || request instanceof RgRequest.SnapshotQuery
+                || request instanceof RgRequest.SnapshotQuery || request instanceof RgRequest.FactsQuery
                 || request instanceof RgRequest.ExplainQuery(var service) && service != null;
     }
 
-    /** Its handler withholds the agents' words itself. */
-    @Override
-    public boolean allowsInternal(InternalRequest request) {
-        return request instanceof InternalRequest.FactsQuery;
-    }
-
+    /** The handler withholds the agents' words from the facts itself. */
     @Override
     public RgReply redact(RgReply reply) {
         if (reply instanceof RgReply.Instances(var all)) {

@@ -24,6 +24,7 @@ import org.quorate.fakes.LoneNode;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.PredictorProcess;
 import org.quorate.prediction.Preview;
+import org.quorate.protocol.LocalDaemon;
 import org.quorate.protocol.rgmanager.OrderClient;
 import org.quorate.protocol.rgmanager.RgClient;
 import org.quorate.protocol.rgmanager.RgEvent;
@@ -31,6 +32,7 @@ import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
@@ -44,10 +46,6 @@ import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** The whole daemon in a cluster of one node, with real sockets and real agents. */
 class RgmanagerTest {
@@ -345,9 +343,9 @@ class RgmanagerTest {
             assertThatThrownBy(() -> user.explain(null)).hasMessageContaining("Permission denied");
             Files.delete(root.resolve("running"));
             // The service is disabled, stopped once more, and disabled again.
-            var internal = new InternalClient(paths.readOnlySocket("rgmanager"), "test");
-            await().atMost(SOON).untilAsserted(() -> assertThat(((InternalReply.Facts) internal
-                    .ask(new InternalRequest.FactsQuery()).orElseThrow()).facts().failures())
+            var reader = new LocalDaemon<>(paths.readOnlySocket("rgmanager"), RgProtocol.LOCAL, "test");
+            await().atMost(SOON).untilAsserted(() -> assertThat(reader
+                    .ask(new RgRequest.FactsQuery()).orElseThrow().facts().failures())
                     .singleElement().matches(ServiceFacts.PastFailure::givenUp)
                     .extracting(ServiceFacts.PastFailure::cause).isEqualTo("(only root sees the details)"));
             for (var request : List.of(ServiceRequest.ENABLE, ServiceRequest.FREEZE, ServiceRequest.UNFREEZE,

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.exclusive.Mounts;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.scripts.Program.Outcome;
-import org.quorate.wire.internal.KernelStatus;
 
 /** The agent clusterfs on real superblocks. Memory is mounted in the place of a cluster file system. */
 @Tag("system")

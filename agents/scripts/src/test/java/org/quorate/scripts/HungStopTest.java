@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.wire.internal.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus;
 
 /** Stops in which a program hangs on dead storage. The agents' seconds pass in milliseconds here. */
 @Tag("system")

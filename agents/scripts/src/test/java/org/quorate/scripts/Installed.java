@@ -9,10 +9,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.scripts.Program.Outcome;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /**
  * A node on a folder, in a network of its own with the addresses 10.9.9.1 and fd09::1, whose service {@code web} has

@@ -15,13 +15,13 @@ import org.quorate.ccsd.core.GroupMessage;
 import org.quorate.daemon.GroupClient;
 import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.RecordNumber;
+import org.quorate.protocol.cman.WatchedDaemon;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.system.Paths;
 import org.quorate.wire.Messages;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.RecordNumber;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
-import org.quorate.wire.pulse.WatchedDaemon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.quorate.ccsd.status.StatusQueries.Peers;
 import org.quorate.event.store.EventFiles;
 import org.quorate.event.store.EventSpool;
+import org.quorate.protocol.ccs.CcsPeerRequest;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ public final class EventKeeper implements Closeable {
     }
 
     /** Keeps the copies that another node has sent. */
-    public void keep(String sender, InternalRequest.KeepEvents copies) {
+    public void keep(String sender, CcsPeerRequest.KeepEvents copies) {
         relay.keep(sender, copies);
     }
 

@@ -19,15 +19,14 @@ import org.quorate.event.Recorded;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.Outage;
 import org.quorate.event.store.OwnRecord;
+import org.quorate.protocol.ccs.CcsPeerRequest.OwnEventsQuery;
+import org.quorate.protocol.ccs.CcsRequest.EventsQuery;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.redaction.Withheld;
 import org.quorate.system.Paths;
+import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.InternalRequest.EventsQuery;
-import org.quorate.wire.internal.InternalRequest.OwnEventsQuery;
-import org.quorate.wire.internal.NodeEvents;
 
 /** The answers to the queries for events. Any thread may ask. */
 public final class EventQueries {
@@ -59,18 +58,18 @@ public final class EventQueries {
     }
 
     /** This node's answer to another one. */
-    public InternalReply.Events own(OwnEventsQuery query) {
+    public MemberReply.Events own(OwnEventsQuery query) {
         var events = own.since(System.currentTimeMillis() - query.ageMillis(),
                 Math.clamp(query.mostBytes(), 0, OwnRecord.ALL_BYTES), limit(query.limitMillis()));
-        return new InternalReply.Events(System.currentTimeMillis(), List.of(events));
+        return new MemberReply.Events(System.currentTimeMillis(), List.of(events));
     }
 
     /** The answer for the cluster, to root. */
-    public InternalReply.Events all(EventsQuery query) {
+    public MemberReply.Events all(EventsQuery query) {
         var round = new Round(query);
         var records = !query.brief() ? round.withOwn(nodes.others(), OwnRecord.ALL_BYTES)
                 : query.service().isEmpty() ? latestFault(round) : failures(round, query.service());
-        return new InternalReply.Events(System.currentTimeMillis(), records);
+        return new MemberReply.Events(System.currentTimeMillis(), records);
     }
 
     /** The questions of one query, which share its time limit. */
@@ -114,14 +113,14 @@ public final class EventQueries {
     }
 
     /** The answer to any other user. However often they ask, the nodes get a rest between two rounds. */
-    public InternalReply.Events withheld(EventsQuery query) {
+    public MemberReply.Events withheld(EventsQuery query) {
         synchronized (turns) {
             for (long left = restUntil - System.nanoTime(); left > 0; left = restUntil - System.nanoTime()) {
                 LockSupport.parkNanos(left);
             }
             var answer = all(query);
             restUntil = System.nanoTime() + REST.toNanos();
-            return new InternalReply.Events(answer.clockMillis(),
+            return new MemberReply.Events(answer.clockMillis(),
                     answer.nodes().stream().map(node -> rewritten(node, _ -> true, Withheld::from)).toList());
         }
     }
@@ -130,17 +129,17 @@ public final class EventQueries {
         return Duration.ofMillis(Math.clamp(millis, 1, LONGEST.toMillis()));
     }
 
-    private NodeEvents ask(String node, InternalRequest query, Duration limit) throws IOException {
+    private NodeEvents ask(String node, OwnEventsQuery query, Duration limit) throws IOException {
         try {
             long began = System.currentTimeMillis();
-            var reply = (InternalReply.Events) peers.ask(node, query, limit);
+            var reply = peers.ask(node, query, limit);
             long ended = System.currentTimeMillis();
             long clock = reply.clockMillis();
             var one = reply.nodes().getFirst();
             boolean agrees = Math.abs(clock - Math.clamp(clock, began, Math.max(began, ended))) < LEAST_SKEW_MILLIS;
             return new NodeEvents(node, one.problem(), agrees ? 0 : clock - ended, one.fromMillis(), one.events());
         } catch (RefusedException refused) {
-            return NodeEvents.missing(node, refused.refused().code().equals(InternalProtocol.UNKNOWN.code())
+            return NodeEvents.missing(node, refused.refused().code().equals(Refused.UNKNOWN.code())
                     ? NodeEvents.NO_RECORD : refused.getMessage());
         }
     }

@@ -9,8 +9,8 @@ import org.quorate.event.ClusterEvent;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.store.EventSpool;
+import org.quorate.protocol.ccs.CcsPeerRequest;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,7 @@ final class EventRelay {
     private void send(String node, List<Recorded> events, Duration delay) {
         try {
             Thread.sleep(delay);
-            peers.ask(node, new InternalRequest.KeepEvents(System.currentTimeMillis(), EventBytes.of(events)), LIMIT);
+            peers.ask(node, new CcsPeerRequest.KeepEvents(System.currentTimeMillis(), EventBytes.of(events)), LIMIT);
         } catch (IOException | RefusedException unheard) {
             LOG.debug("{} has no copy of {} events: {}", node, events.size(), unheard.getMessage());
         } catch (InterruptedException ending) {
@@ -66,7 +66,7 @@ final class EventRelay {
     }
 
     /** Keeps another node's copies, with times by this node's clock. */
-    void keep(String sender, InternalRequest.KeepEvents copies) {
+    void keep(String sender, CcsPeerRequest.KeepEvents copies) {
         long skew = System.currentTimeMillis() - copies.clockMillis();
         long shift = Math.abs(skew) < LEAST_SKEW_MILLIS ? 0 : skew;
         try {

@@ -15,7 +15,6 @@ import org.quorate.ccsd.core.key.KeyPlan;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
-import org.quorate.protocol.ccs.CcsPeerReply;
 import org.quorate.protocol.ccs.CcsPeerRequest;
 import org.quorate.protocol.ccs.CcsReply;
 import org.quorate.protocol.ccs.KeyState;
@@ -132,7 +131,7 @@ public final class KeyChange {
             nodes.forEach(node -> threads.execute(() -> {
                 try {
                     states.put(node, node.equals(self) ? take(request)
-                            : ((CcsPeerReply.Keys) peers.call(node, request)).state());
+                            : peers.call(node, request).state());
                 } catch (RefusedException refused) {
                     // The member that shares a key says itself which node has refused.
                     refusals.put(node, request.step().action() == Action.SHARE ? refused.refused()

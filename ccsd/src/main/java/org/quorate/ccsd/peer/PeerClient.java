@@ -24,14 +24,12 @@ import org.quorate.protocol.ccs.CcsProtocol;
 import org.quorate.protocol.ccs.Change;
 import org.quorate.protocol.ccs.NodeState;
 import org.quorate.time.Clock;
+import org.quorate.wire.Asks;
 import org.quorate.wire.Connection;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.peer.PeerSockets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +112,7 @@ public final class PeerClient {
 
     private Held fetch(String node, Duration limit, Optional<Document> own) throws IOException {
         try {
-            var held = (CcsPeerReply.Held) call(node, limit, new CcsPeerRequest.Fetch());
+            var held = call(node, limit, new CcsPeerRequest.Fetch());
             var same = own.filter(document -> Arrays.equals(document.bytes(), held.document()));
             return new Held(node, held.quorate(),
                     same.isPresent() ? same.get() : Document.of(held.document(), node + ":cluster.conf"),
@@ -133,7 +131,7 @@ public final class PeerClient {
      * @throws IOException      when it does not answer
      */
     public List<String> stage(String node, CcsPeerRequest.Stage stage) throws IOException, RefusedException {
-        return ((CcsPeerReply.Staged) call(node, CONNECT_LIMIT, stage)).lacks();
+        return call(node, CONNECT_LIMIT, stage).lacks();
     }
 
     /**
@@ -142,20 +140,20 @@ public final class PeerClient {
      * @throws RefusedException when the node refuses it
      * @throws IOException      when it does not answer
      */
-    public CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException {
+    public <A extends CcsPeerReply> A call(String node, Asks<A> request) throws IOException, RefusedException {
         return call(node, CONNECT_LIMIT, request);
     }
 
     /**
-     * Sends one internal request.
+     * The same with a time limit for the answer.
      *
      * @throws IOException when the node does not answer within the limit
      */
-    public InternalReply ask(String node, InternalRequest request, Duration limit)
+    public <A extends CcsPeerReply> A ask(String node, Asks<A> request, Duration limit)
             throws IOException, RefusedException {
         return over(node, CONNECT_LIMIT, connection -> {
-            try (var client = FrameClient.over(connection, InternalProtocol.MESSAGES, self, Listener.none())) {
-                return client.call(request, limit);
+            try (var client = FrameClient.over(connection, CcsProtocol.PEER, self, Listener.none())) {
+                return client.ask(request, limit);
             }
         });
     }
@@ -198,7 +196,7 @@ public final class PeerClient {
 
     private NodeState state(String node, Duration limit) throws IOException {
         try {
-            return ((CcsPeerReply.State) call(node, limit, new CcsPeerRequest.StateQuery())).state();
+            return call(node, limit, new CcsPeerRequest.StateQuery()).state();
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }
@@ -239,7 +237,7 @@ public final class PeerClient {
         }
     }
 
-    private CcsPeerReply call(String node, Duration limit, CcsPeerRequest request)
+    private <A extends CcsPeerReply> A call(String node, Duration limit, Asks<A> request)
             throws IOException, RefusedException {
         return over(node, limit, connection -> call(connection, request));
     }
@@ -256,9 +254,10 @@ public final class PeerClient {
                 : new EitherLink(first.get(), second.get()).run(limit, socket -> exchange.on(sockets.over(socket)));
     }
 
-    private CcsPeerReply call(Connection connection, CcsPeerRequest request) throws IOException, RefusedException {
+    private <A extends CcsPeerReply> A call(Connection connection, Asks<A> request) throws IOException,
+            RefusedException {
         try (var client = FrameClient.over(connection, CcsProtocol.PEER, self, Listener.none())) {
-            return client.call(request, ANSWER_LIMIT);
+            return client.ask(request, ANSWER_LIMIT);
         }
     }
 

@@ -2,13 +2,13 @@ package org.quorate.ccsd.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.rgmanager.OrderClient;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wording.Wording;
 
 /** Lets a node whose rgmanager has stopped ask another member's whether a change has settled. Any thread may ask. */
@@ -16,7 +16,7 @@ public record ChangeRelay(Paths paths, StatusQueries.Peers peers) {
     private static final Duration WAIT = Duration.ofSeconds(3);
 
     /** The answer of the node that the query names. */
-    public InternalReply forward(InternalRequest.ChangeQuery query) {
+    public MemberReply.ChangeState forward(MemberRequest.ChangeQuery query) {
         try {
             return peers.ask(query.node(), query, StatusQueries.LONGEST);
         } catch (IOException | RefusedException silent) {
@@ -25,17 +25,17 @@ public record ChangeRelay(Paths paths, StatusQueries.Peers peers) {
     }
 
     /** The answer of this node. */
-    public InternalReply answer(InternalRequest.ChangeQuery query) {
+    public MemberReply.ChangeState answer(MemberRequest.ChangeQuery query) {
         try {
-            return new InternalReply.ChangeState(new OrderClient(paths, Wording.QUORATE.program())
+            return new MemberReply.ChangeState(new OrderClient(paths, Wording.QUORATE.program())
                     .awaitChange(query.touched(), Duration.ofMillis(query.ageMillis()), WAIT, _ -> { }));
-        } catch (IOException | RefusedException silent) {
+        } catch (IOException silent) {
             return unknown(query);
         }
     }
 
-    private static InternalReply unknown(InternalRequest.ChangeQuery query) {
-        return new InternalReply.ChangeState(new RgReply.Ended(ServiceResult.NO_NODE, 0,
+    private static MemberReply.ChangeState unknown(MemberRequest.ChangeQuery query) {
+        return new MemberReply.ChangeState(new RgReply.Ended(ServiceResult.NO_NODE, 0,
                 query.node() + " does not answer"));
     }
 }

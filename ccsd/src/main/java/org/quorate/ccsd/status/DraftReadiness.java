@@ -18,10 +18,10 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.essential.EssentialsLookup;
 import org.quorate.prediction.PredictorProcess;
+import org.quorate.protocol.ccs.DraftProbe;
+import org.quorate.protocol.ccs.DraftTest;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.DraftProbe;
-import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wording.Wording;
 
 /** This node's readiness tests and probes, applied to a cluster.conf that is not in force. Any thread may ask. */
@@ -30,7 +30,7 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
     /** The rest of the time is for the report of the agents that have answered. */
     private static final Duration AGENTS_LIMIT = Duration.ofSeconds(90);
 
-    DraftTest of(Document active, ClusterConfig draft, InternalRequest.TestDraft request) {
+    DraftTest of(Document active, ClusterConfig draft, MemberRequest.TestDraft request) {
         var round = new TimedRound(LIMIT);
         var probed = round.start(() -> hasNewResource(active.config(), draft)
                 ? probe(new DraftProbe.Request(node, active.bytes(), request.document())) : DraftTest.none(node, ""));

@@ -13,8 +13,7 @@ import org.quorate.ccsd.margin.OwnMargins;
 import org.quorate.margin.Margin;
 import org.quorate.margin.MarginBook;
 import org.quorate.margin.Margins;
-import org.quorate.wire.internal.InternalReply.MarginsKept;
-import org.quorate.wire.internal.InternalRequest.MarginsQuery;
+import org.quorate.protocol.ccs.MemberRequest.MarginsQuery;
 
 /** The margins of the cluster, from the records of its members. Any thread may ask. */
 public final class MarginQueries {
@@ -59,7 +58,7 @@ public final class MarginQueries {
         var round = new TimedRound(LIMIT);
         var answers = new LinkedHashMap<String, Future<Margins>>();
         members.stream().filter(node -> !node.equals(self)).forEach(node ->
-                answers.put(node, round.start(() -> ((MarginsKept) peers.ask(node, query, LIMIT)).margins())));
+                answers.put(node, round.start(() -> peers.ask(node, query, LIMIT).margins())));
         var book = new MarginBook();
         var mine = own(query);
         var unanswered = new ArrayList<String>();

@@ -21,10 +21,20 @@ import org.quorate.config.network.AltName;
 import org.quorate.essential.EssentialsLookup;
 import org.quorate.health.read.KernelReader;
 import org.quorate.proof.ProofFiles;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.DraftTest;
+import org.quorate.protocol.ccs.MemberProbes;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeReadiness;
+import org.quorate.protocol.ccs.Obstacle;
+import org.quorate.protocol.ccs.Proof;
+import org.quorate.protocol.cman.CmanProtocol;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.fence.FenceProtocol;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.kernel.KernelReport;
 import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
@@ -32,18 +42,11 @@ import org.quorate.system.Boot;
 import org.quorate.system.Paths;
 import org.quorate.system.PlatformFaults;
 import org.quorate.system.Version;
+import org.quorate.wire.Asks;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Protocol;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.Obstacle;
-import org.quorate.wire.internal.Proof;
 
 /** This node's readiness, from its files, its key and its daemons. Any thread may ask. */
 final class OwnReadiness {
@@ -81,7 +84,7 @@ final class OwnReadiness {
         agents.prepare(config.root());
     }
 
-    DraftTest ofDraft(Document active, ClusterConfig draft, InternalRequest.TestDraft request) {
+    DraftTest ofDraft(Document active, ClusterConfig draft, MemberRequest.TestDraft request) {
         return new DraftReadiness(paths, node, programs, agents).of(active, draft, request);
     }
 
@@ -100,18 +103,18 @@ final class OwnReadiness {
         // The rest of the time is for the report of those that have answered.
         var asked = round.start(() -> agents.latest(config.root(), limit.minus(limit.dividedBy(5))));
         var fenced = round.start(() -> ask("fenced", FenceProtocol.LOCAL, new FenceRequest.FailuresQuery()));
-        var tests = round.start(() -> internal("fenced").ask(new InternalRequest.FenceTestsQuery()).orElseThrow());
+        var tests = round.start(() -> ask("fenced", FenceProtocol.LOCAL, new FenceRequest.FenceTestsQuery()));
         var rgmanager = round.start(() -> ask("rgmanager", RgProtocol.LOCAL, new RgRequest.ManagersQuery()));
-        var cmand = round.start(() -> WatchdogConfig.of(config).isEmpty() ? new InternalReply.Watchdog("")
-                : (InternalReply.Watchdog) internal("cmand").ask(new InternalRequest.WatchdogQuery()).orElseThrow());
+        var cmand = round.start(() -> WatchdogConfig.of(config).isEmpty() ? new CmanReply.Watchdog("")
+                : ask("cmand", CmanProtocol.LOCAL, new CmanRequest.WatchdogQuery()));
         var inspected = round.result(files);
         var report = round.result(asked).orElse(AgentReadiness.Report.LATE);
         var found = inspected.orElse(Inspection.NONE).and(report.found());
-        var failures = round.result(fenced).map(FenceReply.Failures.class::cast).orElse(FenceReply.Failures.NONE);
-        var tested = round.result(tests).map(InternalReply.FenceTests.class::cast)
-                .orElse(new InternalReply.FenceTests(0, Map.of(), List.of(), List.of(), List.of()));
-        var overdue = round.result(rgmanager).map(reply -> ((RgReply.Managers) reply).overdue()).orElse(List.of());
-        var watchdog = round.result(cmand).map(InternalReply.Watchdog::problem).filter(why -> !why.isEmpty())
+        var failures = round.result(fenced).orElse(FenceReply.Failures.NONE);
+        var tested = round.result(tests)
+                .orElse(new FenceReply.FenceTests(0, Map.of(), List.of(), List.of(), List.of()));
+        var overdue = round.result(rgmanager).map(RgReply.Managers::overdue).orElse(List.of());
+        var watchdog = round.result(cmand).map(CmanReply.Watchdog::problem).filter(why -> !why.isEmpty())
                 .map(why -> Obstacle.ofNode(Obstacle.Kind.WATCHDOG, why));
         tests.cancel(true);
         var hung = Stream.of(cmand.cancel(true) ? "cmand" : "", fenced.cancel(true) ? "fenced" : "",
@@ -130,8 +133,9 @@ final class OwnReadiness {
     /** Has this node's fenced test all devices; says why it did not. */
     Optional<String> testFencing() {
         try {
-            return internal("fenced").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
-                    .map(reply -> ((InternalReply.Untested) reply).why().values().stream().findFirst())
+            return new LocalDaemon<>(paths.socket("fenced"), FenceProtocol.LOCAL, "ccsd")
+                    .ask(new FenceRequest.TestFencing(), FENCE_TEST_LIMIT)
+                    .map(reply -> reply.why().values().stream().findFirst())
                     .orElse(Optional.of("its fenced has ended"));
         } catch (IOException | RefusedException silent) {
             return Optional.of("its fenced does not answer");
@@ -160,15 +164,11 @@ final class OwnReadiness {
         return new Inspection(found.lacks(), found.atBoot(), found.fencing(), obstacles, found.essentials());
     }
 
-    private InternalClient internal(String daemon) {
-        return new InternalClient(paths.socket(daemon), "ccsd");
-    }
-
-    private <Q, R, E> R ask(String daemon, Protocol<Q, R, E> protocol, Q request)
+    private <R, A extends R> A ask(String daemon, Protocol<?, R, ?> protocol, Asks<A> request)
             throws IOException, RefusedException {
         try (var client = FrameClient.local(paths.socket(daemon), protocol, Hello.of("ccsd"),
                 FrameClient.Listener.none(), StatusQueries.LONGEST)) {
-            return client.call(request, StatusQueries.LONGEST);
+            return client.ask(request, StatusQueries.LONGEST);
         }
     }
 }

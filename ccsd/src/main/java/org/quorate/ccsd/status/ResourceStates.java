@@ -7,25 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
+import org.quorate.protocol.rgmanager.ResourceFact;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.ResourceFact;
 
 /** The states of all resources, each from the rgmanager of the node that holds it. Any thread may ask. */
 public final class ResourceStates {
     private static final Duration LIMIT = Duration.ofSeconds(3);
     /** How long users other than root get the same answer again. */
     private static final Duration REST = Duration.ofSeconds(1);
-    private static final InternalRequest QUERY = new InternalRequest.ResourcesQuery();
+    private static final MemberRequest.ResourcesQuery QUERY = new MemberRequest.ResourcesQuery();
 
     private final Paths paths;
     private final String self;
     private final StatusQueries.Peers peers;
     /** The last answer to such a user, and its end. Guarded by this. */
-    private InternalReply.Resources shared;
+    private MemberReply.Resources shared;
     private long sharedUntil = System.nanoTime();
 
     ResourceStates(Paths paths, String self, StatusQueries.Peers peers) {
@@ -35,26 +38,26 @@ public final class ResourceStates {
     }
 
     /** Those that this node holds. */
-    public InternalReply.Resources own() {
-        return new InternalReply.Resources(local().stream().filter(one -> one.node().equals(self)).toList());
+    public MemberReply.Resources own() {
+        return new MemberReply.Resources(local().stream().filter(one -> one.node().equals(self)).toList());
     }
 
     /** Asks the holders among these members. The resources of one that does not answer stay unknown. */
-    public InternalReply.Resources all(List<String> members) {
+    public MemberReply.Resources all(List<String> members) {
         var local = local();
         var round = new TimedRound(LIMIT);
         var answers = local.stream().map(ResourceFact::node).distinct()
                 .filter(node -> members.contains(node) && !node.equals(self))
-                .map(node -> round.start(() -> (InternalReply.Resources) peers.ask(node, QUERY, LIMIT))).toList();
+                .map(node -> round.start(() -> peers.ask(node, QUERY, LIMIT))).toList();
         var units = byUnit(local.stream());
         byUnit(answers.stream().flatMap(answer -> round.result(answer).stream()).flatMap(one -> one.all().stream()))
                 .forEach(units::replace);
         answers.forEach(answer -> answer.cancel(true));
-        return new InternalReply.Resources(units.values().stream().flatMap(List::stream).toList());
+        return new MemberReply.Resources(units.values().stream().flatMap(List::stream).toList());
     }
 
     /** As {@link #all}, but however often it is called, the members get a rest between two rounds. */
-    public synchronized InternalReply.Resources shared(List<String> members) {
+    public synchronized MemberReply.Resources shared(List<String> members) {
         if (System.nanoTime() - sharedUntil >= 0) {
             shared = all(members);
             sharedUntil = System.nanoTime() + REST.toNanos();
@@ -69,8 +72,9 @@ public final class ResourceStates {
 
     private List<ResourceFact> local() {
         try {
-            return new InternalClient(paths.socket("rgmanager"), "ccsd").ask(QUERY, LIMIT)
-                    .map(reply -> ((InternalReply.Resources) reply).all()).orElse(List.of());
+            return new LocalDaemon<>(paths.socket("rgmanager"), RgProtocol.LOCAL, "ccsd")
+                    .ask(new RgRequest.ResourcesQuery(), LIMIT)
+                    .map(RgReply.Resources::all).orElse(List.of());
         } catch (IOException | RefusedException silent) {
             return List.of();
         }

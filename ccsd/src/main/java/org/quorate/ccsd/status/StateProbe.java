@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.ccsd.file.ConfigStore;
-import org.quorate.wire.internal.Obstacle;
+import org.quorate.protocol.ccs.Obstacle;
 
 /** Tries to write where cmand stores its voting record, and rgmanager its orders. */
 final class StateProbe {

@@ -10,19 +10,19 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.margin.OwnMargins;
-import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.protocol.ccs.CcsPeerReply;
 import org.quorate.protocol.ccs.CcsPeerRequest;
 import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.DraftTest;
+import org.quorate.protocol.ccs.MemberProbes;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.NodeState;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.MemberProbes;
 
 /** The answers to the queries for readiness and for the outline. Any thread may ask. */
 public final class StatusQueries {
@@ -30,7 +30,7 @@ public final class StatusQueries {
 
     /** The least time limit, and how long users other than root get the same answer again. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final InternalRequest.MarginsQuery CLOSE_MARGINS = new InternalRequest.MarginsQuery(32, true);
+    private static final MemberRequest.MarginsQuery CLOSE_MARGINS = new MemberRequest.MarginsQuery(32, true);
 
     private final String self;
     private final OwnReadiness own;
@@ -51,26 +51,8 @@ public final class StatusQueries {
     /** The ccsds of the other nodes. */
     public interface Peers {
         /** Sends one request. */
-        CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException;
-
-        /** Sends one internal request. */
-        InternalReply ask(String node, InternalRequest request, Duration limit) throws IOException, RefusedException;
-
-        /** The real ones. */
-        static Peers of(PeerClient client) {
-            return new Peers() {
-                @Override
-                public CcsPeerReply call(String node, CcsPeerRequest request) throws IOException, RefusedException {
-                    return client.call(node, request);
-                }
-
-                @Override
-                public InternalReply ask(String node, InternalRequest request, Duration limit)
-                        throws IOException, RefusedException {
-                    return client.ask(node, request, limit);
-                }
-            };
-        }
+        <A extends CcsPeerReply> A ask(String node, Asks<A> request, Duration limit)
+                throws IOException, RefusedException;
     }
 
     public StatusQueries(Paths paths, String self, Supplier<Document> active, Supplier<NodeState> state, Peers peers,
@@ -115,17 +97,8 @@ public final class StatusQueries {
         return outline;
     }
 
-    /** This node's answer to a member that asks for its state. */
-    public CcsPeerReply.State answer(CcsPeerRequest.StateQuery query) {
-        if (query.readinessMillis() <= 0) {
-            return new CcsPeerReply.State(state.get());
-        }
-        var answer = ownProbes(query.readinessMillis());
-        return new CcsPeerReply.State(answer.state(), List.of(answer.probes().readiness()));
-    }
-
     /** This node's answer to a member. */
-    public InternalReply.OwnProbes ownProbes(long limitMillis) {
+    public CcsPeerReply.OwnProbes ownProbes(long limitMillis) {
         var first = state.get();
         var limit = Duration.ofMillis(limitMillis);
         var round = new TimedRound(limit);
@@ -133,7 +106,7 @@ public final class StatusQueries {
                 .filter(one -> !one.closeDays().isEmpty()).toList());
         var probes = own.within(limit, active.get().config()).with(round.result(close).orElse(List.of()));
         // An update may have come between the look at the file and that at the active version.
-        return new InternalReply.OwnProbes(first.onDisk().equals(first.active()) ? first : state.get(), probes);
+        return new CcsPeerReply.OwnProbes(first.onDisk().equals(first.active()) ? first : state.get(), probes);
     }
 
     /** As {@link #probes}, but however often it is called, the members get a rest between two rounds. */
@@ -153,7 +126,7 @@ public final class StatusQueries {
         var round = new TimedRound(Duration.ofMillis(limit));
         // A member whose files hang must have the time to say so.
         long each = limit * 2 / 3;
-        var answers = new LinkedHashMap<String, Future<InternalReply.OwnProbes>>();
+        var answers = new LinkedHashMap<String, Future<CcsPeerReply.OwnProbes>>();
         members.forEach(node -> answers.put(node,
                 round.start(() -> node.equals(self) ? ownProbes(each) : probesOf(node, each))));
         var all = members.stream().map(node -> round.result(answers.get(node))
@@ -163,15 +136,15 @@ public final class StatusQueries {
         return all;
     }
 
-    private InternalReply.OwnProbes probesOf(String node, long limitMillis) throws IOException, RefusedException {
-        return (InternalReply.OwnProbes) peers.ask(node, new InternalRequest.OwnProbesQuery(limitMillis), LONGEST);
+    private CcsPeerReply.OwnProbes probesOf(String node, long limitMillis) throws IOException, RefusedException {
+        return peers.ask(node, new CcsPeerRequest.OwnProbesQuery(limitMillis), LONGEST);
     }
 
     /**
      * Has the members ask their resource agents afresh and test the fence devices. They take turns, since many devices
      * allow one login only.
      */
-    public InternalReply.Untested testFencing(List<String> members) {
+    public MemberReply.Untested testFencing(List<String> members) {
         var untested = new TreeMap<String, String>();
         for (String node : members) {
             if (node.equals(self)) {
@@ -180,41 +153,42 @@ public final class StatusQueries {
                 continue;
             }
             try {
-                untested.putAll(((InternalReply.Untested) peers.ask(node, new InternalRequest.TestFencing(),
-                        OwnReadiness.FENCE_TEST_LIMIT.plus(LONGEST))).why());
+                untested.putAll(peers.ask(node, new MemberRequest.TestFencing(),
+                        OwnReadiness.FENCE_TEST_LIMIT.plus(LONGEST)).why());
             } catch (IOException | RefusedException silent) {
                 untested.put(node, "its ccsd does not answer");
             }
         }
-        return new InternalReply.Untested(untested);
+        return new MemberReply.Untested(untested);
     }
 
     /** This node's part of that. */
-    public InternalReply.Untested testOwnFencing() {
+    public MemberReply.Untested testOwnFencing() {
         return testFencing(List.of(self));
     }
 
     /** Has the members test a draft, all at once. */
-    public InternalReply.DraftTests testDraft(List<String> members, InternalRequest.TestDraft request) {
+    public MemberReply.DraftTests testDraft(List<String> members, MemberRequest.TestDraft request) {
         var limit = DraftReadiness.LIMIT.plusSeconds(10);
         var round = new TimedRound(limit);
         var answers = new LinkedHashMap<String, Future<List<DraftTest>>>();
         members.forEach(node -> answers.put(node, round.start(() ->
                 node.equals(self) ? testOwnDraft(request).members() : draftTestsOf(node, request, limit))));
-        return new InternalReply.DraftTests(members.stream().flatMap(node -> round.result(answers.get(node))
+        return new MemberReply.DraftTests(members.stream().flatMap(node -> round.result(answers.get(node))
                 .orElse(List.of(DraftTest.none(node, "its ccsd does not answer"))).stream()).toList());
     }
 
     /** This node's part of that. */
-    public InternalReply.DraftTests testOwnDraft(InternalRequest.TestDraft request) {
-        return new InternalReply.DraftTests(List.of(ClusterConfig.read(request.document()).toStart().config()
+    public MemberReply.DraftTests testOwnDraft(MemberRequest.TestDraft request) {
+        return new MemberReply.DraftTests(List.of(ClusterConfig.read(request.document()).toStart().config()
                 .map(draft -> own.ofDraft(active.get(), draft, request))
                 .orElse(DraftTest.none(self, "the draft has errors"))));
     }
 
-    private List<DraftTest> draftTestsOf(String node, InternalRequest request, Duration limit) throws IOException {
+    private List<DraftTest> draftTestsOf(String node, MemberRequest.TestDraft request, Duration limit)
+            throws IOException {
         try {
-            return ((InternalReply.DraftTests) peers.ask(node, request, limit)).members();
+            return peers.ask(node, request, limit).members();
         } catch (RefusedException refused) {
             return List.of(DraftTest.none(node, refused.getMessage()));
         }

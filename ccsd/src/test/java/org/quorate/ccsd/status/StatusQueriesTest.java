@@ -19,18 +19,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ccsd.file.Document;
 import org.quorate.protocol.ccs.CcsPeerReply;
-import org.quorate.protocol.ccs.CcsPeerRequest;
+import org.quorate.protocol.ccs.MemberProbes;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.NodeState;
+import org.quorate.protocol.ccs.Obstacle;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.redaction.Withheld;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.Obstacle;
+import org.quorate.wire.Asks;
 
 class StatusQueriesTest implements StatusQueries.Peers {
     private final AtomicInteger calls = new AtomicInteger();
@@ -54,12 +54,7 @@ class StatusQueriesTest implements StatusQueries.Peers {
     }
 
     @Override
-    public CcsPeerReply call(String node, CcsPeerRequest request) {
-        return new CcsPeerReply.State(state(node));
-    }
-
-    @Override
-    public InternalReply ask(String node, InternalRequest request, Duration limit) throws IOException {
+    public <A extends CcsPeerReply> A ask(String node, Asks<A> request, Duration limit) throws IOException {
         calls.incrementAndGet();
         if (node.equals("ended")) {
             throw new IOException("the connection has ended");
@@ -67,8 +62,9 @@ class StatusQueriesTest implements StatusQueries.Peers {
         while (node.equals("hung") && !Thread.currentThread().isInterrupted()) {
             LockSupport.park();
         }
-        return request instanceof InternalRequest.TestFencing ? new InternalReply.Untested(Map.of())
-                : new InternalReply.OwnProbes(state(node), MemberProbes.only(NodeReadiness.unknown(node, "")));
+        return request.replyType().cast(request instanceof MemberRequest.TestFencing
+                ? new MemberReply.Untested(Map.of())
+                : new CcsPeerReply.OwnProbes(state(node), MemberProbes.only(NodeReadiness.unknown(node, ""))));
     }
 
     @ParameterizedTest

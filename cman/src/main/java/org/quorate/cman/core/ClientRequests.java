@@ -20,15 +20,15 @@ import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Departure;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.FencingBegun;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.UnheardNode;
 import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.FencingBegun;
-import org.quorate.wire.internal.Keepers;
-import org.quorate.wire.internal.UnheardNode;
 
 /** The handler of local programs' requests, except those to leave and those about votes. */
 final class ClientRequests {

@@ -11,10 +11,10 @@ import org.quorate.cman.core.voting.VotingText;
 import org.quorate.cman.core.watchdog.DiskMastery;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.DiskGroups;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DiskGroups;
 
 /**
  * The lease that this node's qdiskd has given. Only the disk's master reports votes in an exchange, so they count in

@@ -42,10 +42,10 @@ import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Exclusion;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.pulse.Pulse;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.SilentDaemon;
 
 /**
  * Decides what cmand decides. One thread owns it; nothing in it blocks.
@@ -463,7 +463,9 @@ public final class Membership {
             case CmanRequest.AwaitPartition _ -> disk.awaitPartition(asked);
             case CmanRequest.UnregisterDevice() -> device.unregister(asked);
             // Of the network alone, and answered there.
-            case CmanRequest.AwaitQuiet _, CmanRequest.ReportOff _ -> List.of();
+            case CmanRequest.AwaitQuiet _, CmanRequest.ReportOff _, CmanRequest.ReportCutOff _,
+                    CmanRequest.ExclusionsQuery _, CmanRequest.WatchdogQuery _, CmanRequest.SilencesQuery _ ->
+                    List.of();
         };
     }
 }

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cman.core.voting.RecordNotes;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingText;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Keepers;
 
 class VotingFileTest {
     private static final VotingHistory HISTORY =

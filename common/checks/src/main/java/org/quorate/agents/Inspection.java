@@ -14,9 +14,9 @@ import org.quorate.config.placement.ServiceSettings;
 import org.quorate.essential.Essentials;
 import org.quorate.essential.EssentialsLookup;
 import org.quorate.protocol.ccs.NodeReadiness.Finding;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Obstacle;
 
 /**
  * The result of comparing this machine's files with cluster.conf.

@@ -17,8 +17,8 @@ import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.fencing.AgentCatalogue;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Obstacle;
 
 /**
  * Programs that a cluster.conf needs and this machine lacks: resource agents, fence agents, the files of scripts, and

@@ -7,11 +7,14 @@ import java.util.List;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.fence.DeviceAnswer;
+import org.quorate.protocol.fence.FenceProtocol;
+import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.FenceRequest;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DeviceAnswer;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The answers that a program has got from fence devices. It hands them to fenced, so that they reach the verdict. */
 public final class TestReport {
@@ -42,13 +45,13 @@ public final class TestReport {
 
     /** Tells this node's fenced, and says whether it has listened. */
     public boolean send(Paths paths, String program) {
-        return tell(paths, program, new InternalRequest.FencingTested(answers()));
+        return tell(paths, program, new FenceRequest.FencingTested(answers()));
     }
 
     /** The same for any news of the devices. */
-    public static boolean tell(Paths paths, String program, InternalRequest news) {
+    public static boolean tell(Paths paths, String program, Asks<FenceReply.FenceTests> news) {
         try {
-            return new InternalClient(paths.socket("fenced"), program).ask(news, LIMIT).isPresent();
+            return new LocalDaemon<>(paths.socket("fenced"), FenceProtocol.LOCAL, program).ask(news, LIMIT).isPresent();
         } catch (IOException | RefusedException absent) {
             // Devices are also tested before there is a cluster.
             return false;

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceMethod;
+import org.quorate.protocol.ccs.Proof;
 import org.quorate.system.AtomicFile;
 import org.quorate.system.FileNames;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Proof;
 
 /**
  * The proofs that this node has witnessed, in the folder {@code proofs} of its state. A line of format 1 has that

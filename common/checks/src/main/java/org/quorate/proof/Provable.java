@@ -15,7 +15,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.wire.internal.Proof;
+import org.quorate.protocol.ccs.Proof;
 
 /** What a cluster.conf has to prove, each with a fingerprint of its definition. */
 public final class Provable {

@@ -15,9 +15,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.protocol.ccs.NodeReadiness;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Obstacle;
 
 class InspectionTest {
     @TempDir

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.protocol.ccs.Proof;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Proof;
 
 class ProofFilesTest {
     private static final String CONF = """

@@ -8,14 +8,14 @@ import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
 import org.quorate.margin.Peak;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.rgmanager.Decision;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.Instance;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.internal.Sighting;
+import org.quorate.protocol.rgmanager.ServiceFacts;
+import org.quorate.protocol.rgmanager.Sighting;
 
 /**
  * The daemons' replies for users other than root. A text that may quote an agent is left out whole: an agent can print

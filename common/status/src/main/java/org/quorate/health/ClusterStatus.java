@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.InstanceState;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
 

@@ -15,23 +15,22 @@ import java.util.stream.Stream;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.SilentDaemon;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.PassedTest;
+import org.quorate.protocol.kernel.KernelReport;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.PassedTest;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.pulse.SilentDaemon;
 
 /**
  * The replies of one member's daemons, and its cluster.conf.
@@ -43,7 +42,7 @@ import org.quorate.wire.pulse.SilentDaemon;
  * @param added        the new services that rgmanager is about to place
  * @param kernel       of this node; empty if it does not use the kernel's lock manager
  */
-public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, InternalReply.Exclusions exclusions,
+public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, CmanReply.Exclusions exclusions,
         Resources resources, List<Explanation> explanations, FenceReply.Failures fencing, List<String> hung,
         List<SilentDaemon> silent, Optional<ClusterConfig> config, List<MemberProbes> probes, List<ServiceName> added,
         ServiceFacts facts, Optional<KernelReport> kernel) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.config.AcceptedWarning;
-import org.quorate.wire.internal.PassedTest;
-import org.quorate.wire.internal.Proof;
-import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.protocol.ccs.Proof;
+import org.quorate.protocol.fence.PassedTest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 
 /**
  * The part of a node's status that only serves the judgement.

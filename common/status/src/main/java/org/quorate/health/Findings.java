@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.Link;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
@@ -15,7 +16,6 @@ import org.quorate.protocol.rgmanager.Instance;
 import org.quorate.protocol.rgmanager.InstanceState;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.Exclusion;
 
 /** The problems and causes in the replies of one member's daemons, beyond the states of nodes and services. */
 record Findings(DaemonAnswers answers, long nowMs) {

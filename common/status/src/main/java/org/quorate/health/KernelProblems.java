@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelReport.Waiting;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelReport.Waiting;
 
 /**
  * The problems of the kernel's lockspaces, which GFS2 and shared LVM use.

@@ -12,8 +12,8 @@ import org.quorate.margin.Margin;
 import org.quorate.margin.MarginBook;
 import org.quorate.margin.MarginText;
 import org.quorate.margin.Margins;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.redaction.Withheld;
-import org.quorate.wire.internal.MemberProbes;
 
 /**
  * The problems of silences and calls that have come close to their limits. The names of a problem have no times, so

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.HeadStart;
+import org.quorate.protocol.fence.MissingUnfence;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.HeadStart;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.MissingUnfence;
 
 /**
  * The problems that members report of themselves. A member may have several reports, each with a part.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.OrderFacts;
 
 /**
  * The problems that standing orders cause.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.Obstacle;
+import org.quorate.protocol.ccs.Obstacle;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.wording.Prose;
 
 /**

@@ -11,9 +11,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.proof.Provable;
+import org.quorate.protocol.ccs.MemberProbes;
+import org.quorate.protocol.ccs.Proof;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.Proof;
 
 /** The members' proofs, and the notices of what has never worked with its present definition. */
 record ProofFindings(List<MemberProbes> members) {

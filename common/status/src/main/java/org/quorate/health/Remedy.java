@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Prose;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.wire.internal.Sighting;
+import org.quorate.protocol.rgmanager.Sighting;
 
 /**
  * The problems that probes and failed starts have shown.

@@ -2,7 +2,7 @@ package org.quorate.health;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.wire.internal.WalkNote;
+import org.quorate.protocol.rgmanager.WalkNote;
 
 /** The problems that an open drill or patch is, and that it causes. */
 record WalkProblems(WalkNote walk) {

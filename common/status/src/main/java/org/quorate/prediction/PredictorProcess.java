@@ -11,11 +11,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.cause.FailureCause;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.wire.Cbor;
-import org.quorate.wire.internal.DraftProbe;
 import org.quorate.wording.Wording;
 
 /**

@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.system.PrivateLock;
 import org.quorate.system.ProcessOwner;
-import org.quorate.wire.internal.WalkNote;
 
 /** The two processes that a walk may have on this node. The script {@link #SCRIPT} starts both. */
 public record WalkProcesses(Paths paths) {

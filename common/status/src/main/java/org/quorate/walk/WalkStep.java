@@ -1,6 +1,6 @@
 package org.quorate.walk;
 
-import org.quorate.wire.internal.Proof;
+import org.quorate.protocol.ccs.Proof;
 
 /**
  * One step of a walk.

@@ -3,9 +3,9 @@ package org.quorate.walk;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.AttributeClient;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.AttributeClient;
-import org.quorate.wire.internal.WalkNote;
 
 /**
  * The journal of the open walk, in stored attributes of the cluster: a {@link WalkNote}, and the text in chunks. The

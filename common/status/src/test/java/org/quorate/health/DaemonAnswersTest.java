@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.protocol.fence.PassedTest;
 import org.quorate.protocol.rgmanager.Instance;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.PassedTest;
-import org.quorate.wire.internal.ServiceFacts;
 
 class DaemonAnswersTest {
     @ParameterizedTest(name = "{0}")

@@ -19,9 +19,9 @@ import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
 import org.quorate.margin.Peak;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.redaction.Withheld;
-import org.quorate.wire.internal.MemberProbes;
 
 class MarginProblemsTest {
     private static final String FILE = """

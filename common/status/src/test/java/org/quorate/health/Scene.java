@@ -13,40 +13,39 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.Link;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.SilentDaemon;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.cman.WatchedDaemon;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.HeadStart;
+import org.quorate.protocol.fence.MissingUnfence;
+import org.quorate.protocol.fence.PassedTest;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.protocol.rgmanager.Decision;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.redaction.Withheld;
-import org.quorate.wire.internal.DecisionKind;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.HeadStart;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.MissingUnfence;
-import org.quorate.wire.internal.Obstacle;
-import org.quorate.wire.internal.OrderFacts;
-import org.quorate.wire.internal.PassedTest;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.TypedDecision;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /** A healthy cluster of n1, n2 and n3 with the service web on n1, changed by facts in words. n1 is the observer. */
 final class Scene {
@@ -107,7 +106,7 @@ final class Scene {
         var nodes = NAMES.stream().map(node -> new CmanReply.Node(id(node), node, "", 1, 1, 3, 0, List.of(), 0, "",
                 !present.contains(node) && !has(node + " offline"),
                 List.of(new Link(2, "", "", has(node + " link") ? Link.DOWN : Link.UP, 7, "no heartbeats")))).toList();
-        return new DaemonAnswers(cman, nodes, new InternalReply.Exclusions(risks), resources(present), explanations(),
+        return new DaemonAnswers(cman, nodes, new CmanReply.Exclusions(risks), resources(present), explanations(),
                 withheld ? Withheld.from(fencing(self)) : fencing(self),
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
                 after("silent ").map(daemon -> new SilentDaemon(new NodeName("n2"), WatchedDaemon.valueOf(daemon), 5,

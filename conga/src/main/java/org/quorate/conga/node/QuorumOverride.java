@@ -3,13 +3,14 @@ package org.quorate.conga.node;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.conga.http.ApiException;
+import org.quorate.protocol.LocalDaemon;
 import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.cman.CmanProtocol;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.InternalClient;
 
 /**
  * The effect of {@code cman_tool expected} on a node without quorum, as its cmand states it.
@@ -59,7 +60,9 @@ public record QuorumOverride(long epoch, int votes, List<String> switchedOff, bo
             throw outdated();
         }
         // Asked after the status: should this be of a later epoch, an order for the status's epoch is refused.
-        var exclusions = new InternalClient(paths.socket("cmand"), "ricci").exclusions();
+        var exclusions = new LocalDaemon<>(paths.socket("cmand"), CmanProtocol.LOCAL, "ricci")
+                .ask(new CmanRequest.ExclusionsQuery())
+                .orElse(CmanReply.Exclusions.NONE);
         var risk = exclusions.of(Exclusion.Stage.PLANNED).map(planned -> switch (planned.harm()) {
             case RUN_TWICE -> "run-twice";
             case TAKE_OVER -> "take-over";

@@ -14,10 +14,10 @@ import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.ManagedNode;
 import org.quorate.health.Remedy;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.walk.Journal;
 import org.quorate.walk.PastWalks;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 
 /** ricci's routes to drills and patches. All need full access, because a report may quote an agent. */
 record WalkRoutes(ManagedNode node, AwaitedCalls calls) {

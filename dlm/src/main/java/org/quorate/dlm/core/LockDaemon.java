@@ -37,10 +37,10 @@ import org.quorate.dlm.core.state.UserClass;
 import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
 
 /** The lock daemon of one node: clients' requests and other dlmds' messages come in, answers and messages go out. */
 public final class LockDaemon {

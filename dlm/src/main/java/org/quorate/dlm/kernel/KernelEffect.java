@@ -4,8 +4,8 @@ import java.util.List;
 import org.quorate.dlm.range.RangeMessage;
 import org.quorate.dlm.range.RangeRequest;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.KernelStatus;
 
 /** An action that the controller asks for: each once, in the order given. */
 public sealed interface KernelEffect {

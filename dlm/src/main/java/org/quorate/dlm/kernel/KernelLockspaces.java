@@ -10,8 +10,8 @@ import org.quorate.dlm.kernel.LocalLockspace.Stage;
 import org.quorate.dlm.range.RangeRequest;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.KernelStatus;
 
 /** The controller of one node's kernel: mounts, unmounts and the other controllers' messages come in, orders go out. */
 public final class KernelLockspaces {

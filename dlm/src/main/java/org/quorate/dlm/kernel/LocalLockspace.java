@@ -10,8 +10,8 @@ import org.quorate.dlm.range.RangeEffect;
 import org.quorate.dlm.range.RangeLocks;
 import org.quorate.dlm.range.Term;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.KernelStatus;
 
 /** One lockspace of this node's kernel, from its mount to its unmount. It does what its agreement asks for. */
 final class LocalLockspace {

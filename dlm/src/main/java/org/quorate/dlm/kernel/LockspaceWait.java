@@ -3,7 +3,7 @@ package org.quorate.dlm.kernel;
 import java.util.List;
 import org.quorate.config.KernelLocking;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.internal.KernelStatus.Wait;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 
 /** The reason why a lockspace grants no locks or a mount waits, and the nodes that it waits for. */
 record LockspaceWait(Wait reason, List<NodeId> awaited) {

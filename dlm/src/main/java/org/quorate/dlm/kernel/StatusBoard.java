@@ -2,9 +2,9 @@ package org.quorate.dlm.kernel;
 
 import java.util.Collection;
 import java.util.Optional;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Role;
-import org.quorate.wire.internal.KernelStatus.Wait;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Role;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 
 /** The status of all lockspaces of this node, which is published whenever it changes. */
 final class StatusBoard {

@@ -14,7 +14,7 @@ import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
 import org.quorate.dlm.kernel.KernelMessage;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.internal.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

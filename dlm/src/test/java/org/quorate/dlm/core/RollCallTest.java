@@ -12,7 +12,7 @@ import org.quorate.dlm.core.state.LinkState;
 import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.pulse.Pulse;
+import org.quorate.protocol.pulse.Pulse;
 
 /** Three dlmds with the default token timeout. None holds a lock. */
 class RollCallTest {

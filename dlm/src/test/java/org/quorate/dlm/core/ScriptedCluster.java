@@ -26,9 +26,9 @@ import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.time.Timeline;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
 
 /** Three cores whose messages arrive at once and in order. Each node has the lockspace open for client 1. */
 final class ScriptedCluster {

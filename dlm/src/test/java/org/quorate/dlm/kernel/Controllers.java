@@ -18,9 +18,9 @@ import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.time.Moment;
 import org.quorate.time.Timeline;
-import org.quorate.wire.internal.KernelStatus;
 
 /** The controllers of three nodes, whose messages and writes take no time. It notes each write as a line. */
 final class Controllers {

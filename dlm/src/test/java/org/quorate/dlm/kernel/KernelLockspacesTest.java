@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.dlm.kernel.KernelEvent.RecoveryStage;
 import org.quorate.dlm.range.RangeRequest;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Wait;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 
 /** The writes to three kernels, in their order. The simulator has the races. */
 class KernelLockspacesTest {

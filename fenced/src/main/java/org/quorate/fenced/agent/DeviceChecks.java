@@ -39,15 +39,14 @@ import org.quorate.fencing.UndeclaredStorage;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.fence.DeviceAnswer;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.HeadStart;
+import org.quorate.protocol.fence.MethodTime;
+import org.quorate.protocol.fence.MissingUnfence;
+import org.quorate.protocol.fence.PassedTest;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DeviceAnswer;
-import org.quorate.wire.internal.HeadStart;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.MethodTime;
-import org.quorate.wire.internal.MissingUnfence;
-import org.quorate.wire.internal.PassedTest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,7 +169,7 @@ public final class DeviceChecks implements Closeable {
     }
 
     /** When the devices were tested, which have passed, and which cannot be tested. */
-    public InternalReply.FenceTests tests(List<HeadStart> headStarts) {
+    public FenceReply.FenceTests tests(List<HeadStart> headStarts) {
         var untestable = new TreeMap<String, String>();
         var passed = new ArrayList<PassedTest>();
         latest.forEach((node, answers) -> answers.forEach(answer -> {
@@ -181,7 +180,7 @@ public final class DeviceChecks implements Closeable {
                 plan.testedMillis(node).ifPresent(atMs -> passed.add(new PassedTest(node, device, atMs)));
             }
         }));
-        return new InternalReply.FenceTests(plan.testedMillis(), untestable, passed, failed.notUnfenced().stream()
+        return new FenceReply.FenceTests(plan.testedMillis(), untestable, passed, failed.notUnfenced().stream()
                 .map(one -> new MissingUnfence(one.check().node(), one.check().device())).distinct().toList(),
                 headStarts);
     }

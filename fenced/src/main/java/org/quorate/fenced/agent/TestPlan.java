@@ -13,8 +13,8 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.fence.FenceMethod;
 import org.quorate.fencing.ReservationKey;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.internal.MemberProbes;
 
 /**
  * Whose fence devices this node tests next. A node's devices are the duty of the three members that would fence it

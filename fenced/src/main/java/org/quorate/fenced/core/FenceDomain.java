@@ -55,8 +55,8 @@ import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.HeadStart;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.HeadStart;
 
 /** Decides which victim is cut off, when, by whom and by which method. One thread owns it; nothing in it blocks. */
 public final class FenceDomain {

@@ -11,7 +11,7 @@ import org.quorate.fenced.core.state.FenceEffect.RememberTimes;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fencing.StatusCheck;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.MethodTime;
+import org.quorate.protocol.fence.MethodTime;
 
 /**
  * How long this node needs to switch others off. A status query tells how soon a device has its order, but not how long

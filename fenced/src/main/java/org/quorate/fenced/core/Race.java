@@ -15,7 +15,7 @@ import org.quorate.fencing.StatusCheck;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.wire.internal.HeadStart;
+import org.quorate.protocol.fence.HeadStart;
 
 /**
  * Which of two nodes that lost each other goes first: the one that runs more services, then the lower id.

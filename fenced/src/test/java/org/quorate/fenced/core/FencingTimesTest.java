@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.MethodTime;
+import org.quorate.protocol.fence.MethodTime;
 
 class FencingTimesTest {
     private static final FencePolicy.Node NODE = new FencePolicy.Node(new NodeId(2), new NodeName("node2"), 2, "board",

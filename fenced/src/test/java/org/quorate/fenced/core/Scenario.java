@@ -36,8 +36,8 @@ import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.fence.MethodTime;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.MethodTime;
 
 /**
  * A course of events as a plain text: at the margin what is fed in, indented what must come out.

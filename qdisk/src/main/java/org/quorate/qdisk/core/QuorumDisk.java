@@ -10,9 +10,9 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.DiskGroups;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DiskGroups;
 
 /** The core of qdiskd. One thread owns it; nothing in it blocks. */
 public final class QuorumDisk {

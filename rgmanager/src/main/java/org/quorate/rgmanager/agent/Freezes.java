@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /**
  * The times in which a lockspace of this node's kernel grants no locks, so that programs hang on GFS2 or shared LVM.

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceResult;
@@ -56,8 +58,6 @@ import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
 
 /**
  * Decides which services run on this member, and sees to it: what is left behind is cleaned up, then the manager takes

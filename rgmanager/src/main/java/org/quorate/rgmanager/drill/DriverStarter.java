@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.crm.ClusterAccess;
 import org.quorate.rgmanager.crm.Snapshot;
@@ -19,7 +20,6 @@ import org.quorate.time.Moment;
 import org.quorate.walk.PastWalks;
 import org.quorate.walk.WalkProcesses;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

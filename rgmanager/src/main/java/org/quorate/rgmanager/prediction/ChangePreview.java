@@ -17,6 +17,7 @@ import org.quorate.prediction.Plan;
 import org.quorate.prediction.Preview;
 import org.quorate.prediction.Preview.Hazard;
 import org.quorate.prediction.Supervision;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceChange;
@@ -25,14 +26,13 @@ import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.wire.internal.DraftProbe;
-import org.quorate.wire.internal.Sighting;
 
 /** The effect of an update or of orders on each service. The cores carry them out in a prediction. */
 public final class ChangePreview {

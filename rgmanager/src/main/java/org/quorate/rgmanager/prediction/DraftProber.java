@@ -10,12 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.traversal.TraversalStep;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.DraftProbe;
 
 /** Probes on this machine what a draft adds, with the calls that rgmanager would make after the update. */
 record DraftProber(String node, Path agentFolder) {

@@ -17,6 +17,7 @@ import org.quorate.prediction.Plan;
 import org.quorate.prediction.Preview;
 import org.quorate.prediction.model.ServiceModel;
 import org.quorate.protocol.ccs.CcsClient;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.rgmanager.AttributeFile;
 import org.quorate.rgmanager.agent.AgentFolder;
 import org.quorate.rgmanager.agent.MetaDataCache;
@@ -30,7 +31,6 @@ import org.quorate.system.Paths;
 import org.quorate.votes.PredictionVotes;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DraftProbe;
 
 /** Predictions by the metadata of this machine's agents. */
 public final class InstalledServiceModel implements ServiceModel {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.prediction.Remark;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -16,7 +17,6 @@ import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
-import org.quorate.wire.internal.DraftProbe;
 
 /**
  * The starts that the members' probes expect to fail.

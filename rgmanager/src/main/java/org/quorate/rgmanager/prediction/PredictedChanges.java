@@ -20,6 +20,7 @@ import org.quorate.protocol.rgmanager.ServiceChange;
 import org.quorate.protocol.rgmanager.ServiceChange.Kind;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.change.ChangeCauses;
 import org.quorate.rgmanager.core.change.InstanceChange;
@@ -28,7 +29,6 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.prediction.StandInAgents.Call;
-import org.quorate.wire.internal.Sighting;
 import org.quorate.wording.Phrase;
 
 /** The description of what one prediction did to each service: the calls of its agents, and where it ended. */

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.config.placement.CheckConfig;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
@@ -39,7 +40,6 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Timeline;
-import org.quorate.wire.internal.Keepers;
 
 /** One real core for each manager, on virtual time. Each method returns when they have come to rest. */
 final class PredictionRun {

@@ -2,13 +2,13 @@ package org.quorate.rgmanager.prediction;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.quorate.protocol.ccs.DraftProbe;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
-import org.quorate.wire.internal.DraftProbe;
-import org.quorate.wire.internal.Sighting;
 
 /** The answers to the probes of a predicted update, from what the real members have found. */
 final class StandInProbes {

@@ -18,6 +18,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.proof.ProofFiles;
 import org.quorate.proof.Provable;
+import org.quorate.protocol.ccs.Proof;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -26,7 +27,6 @@ import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.system.WriteQueue;
-import org.quorate.wire.internal.Proof;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

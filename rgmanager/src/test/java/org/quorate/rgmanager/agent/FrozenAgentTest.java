@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Role;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded.Cause;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Role;
-import org.quorate.wire.internal.KernelStatus.Wait;
 
 /** Agents as real processes, while a lockspace of the kernel is frozen. */
 class FrozenAgentTest {

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.placement.CheckConfig;
+import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.rgmanager.agent.Freezes;
-import org.quorate.wire.internal.KernelStatus;
 
 /** Checks as real processes. */
 class NodeChecksTest {

@@ -12,11 +12,11 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** The facts for the verdict, for each kind of service and recovery, as every member tells them. */
 @ParameterizedClass(name = "central {0}")

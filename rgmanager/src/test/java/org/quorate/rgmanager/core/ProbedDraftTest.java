@@ -9,11 +9,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.prediction.Preview;
 import org.quorate.prediction.Preview.Hazard;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.probe.AddedResources;
 import org.quorate.rgmanager.core.rule.AgentExit;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.DraftProbe;
 
 /** Previews of drafts whose new resources the members have probed. The service a runs on n1, and b is new. */
 class ProbedDraftTest {

@@ -22,6 +22,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.Plan.Action;
 import org.quorate.prediction.Preview;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceChange;
 import org.quorate.protocol.rgmanager.ServiceName;
@@ -36,7 +37,6 @@ import org.quorate.rgmanager.core.rule.ResourceRules;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.OrderFacts;
 
 /** What a pause leaves undone is known on every node, and its end does what the preview says. */
 @ParameterizedClass(name = "central {0}")

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.Preview;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.Instance;
 import org.quorate.protocol.rgmanager.RgReply;
@@ -22,6 +23,7 @@ import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ManagerSnapshot;
@@ -30,8 +32,6 @@ import org.quorate.rgmanager.prediction.ChangePreview;
 import org.quorate.rgmanager.prediction.OldDefinitions;
 import org.quorate.time.Moment;
 import org.quorate.wire.Cbor;
-import org.quorate.wire.internal.DraftProbe;
-import org.quorate.wire.internal.Sighting;
 
 /** Three nodes in a {@link World}, with the few things that a test of placement does and asks. */
 final class ServiceWorld {

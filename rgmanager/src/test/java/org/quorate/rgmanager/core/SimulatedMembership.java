@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Victim;
 import org.quorate.rgmanager.core.state.ServicesEvent;
-import org.quorate.wire.internal.Keepers;
 
 /** Simulated epochs and fencing. */
 final class SimulatedMembership {

@@ -24,8 +24,10 @@ import org.quorate.prediction.Outcome;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.model.ServiceModel;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
@@ -34,8 +36,6 @@ import org.quorate.rgmanager.core.state.ManagerSnapshot;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.prediction.ChangePreview;
 import org.quorate.rgmanager.prediction.ServicePrediction;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.internal.Sighting;
 
 /** Orders, recoveries, primaries, running services and predictions go by the same rules, in both modes. */
 @ParameterizedClass(name = "central {0}")

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public final class StepCounter extends ClassLoader {
     private static final String CORE = "org.quorate.rgmanager.core.";
-    private static final String API = "org.quorate.api.";
+    private static final String PROTOCOLS = "org.quorate.protocol.";
 
     private static long steps;
     private static boolean counting;
@@ -64,7 +64,7 @@ public final class StepCounter extends ClassLoader {
                 throw new ClassNotFoundException(name);
             }
             byte[] bytes = in.readAllBytes();
-            if (name.startsWith(CORE) || name.startsWith(API)) {
+            if (name.startsWith(CORE) || name.startsWith(PROTOCOLS)) {
                 bytes = ClassFile.of().transformClass(ClassFile.of().parse(bytes),
                         ClassTransform.transformingMethodBodies(StepCounter::instrument));
             }

@@ -15,8 +15,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.quorate.event.ClusterEvent;
+import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -24,8 +26,6 @@ import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.ResourceFact;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Wording;
 
 /** Some nodes with their managers, a lock service, fencing and agents, all on virtual time and from one seed. */

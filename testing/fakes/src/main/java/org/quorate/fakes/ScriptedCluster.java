@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -29,7 +28,6 @@ import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
@@ -38,7 +36,6 @@ import org.quorate.wire.server.Session;
 public final class ScriptedCluster implements Closeable {
     public final Paths paths;
     public final List<RgRequest> asked = new CopyOnWriteArrayList<>();
-    public final List<ServiceOrder> ordered = new CopyOnWriteArrayList<>();
     private final List<Closeable> open = new ArrayList<>();
     private final List<CmanReply.Node> nodes = new ArrayList<>();
     private final TreeMap<String, Long> groups = new TreeMap<>();
@@ -85,8 +82,12 @@ public final class ScriptedCluster implements Closeable {
                 new FrameServer.Handler<CmanRequest, CmanReply, CmanEvent>() {
                     @Override
                     public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
-                        session.reply(id, request instanceof CmanRequest.NodesQuery ? new CmanReply.Nodes(nodes)
-                                : status);
+                        session.reply(id, switch (request) {
+                            case CmanRequest.NodesQuery() -> new CmanReply.Nodes(nodes);
+                            case CmanRequest.ExclusionsQuery() -> CmanReply.Exclusions.NONE;
+                            case CmanRequest.SilencesQuery() -> new CmanReply.Silences(List.of());
+                            default -> status;
+                        });
                     }
                 }));
         return this;
@@ -98,6 +99,10 @@ public final class ScriptedCluster implements Closeable {
                 new FrameServer.Handler<RgRequest, RgReply, RgEvent>() {
                     @Override
                     public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
+                        if (request instanceof RgRequest.FactsQuery) {
+                            session.refuse(id, Refused.UNKNOWN);
+                            return;
+                        }
                         asked.add(request);
                         var answer = answers.apply(request);
                         if (answer == null) {
@@ -110,27 +115,15 @@ public final class ScriptedCluster implements Closeable {
         return this;
     }
 
-    /**
-     * Begins to answer orders; without an answer, it closes the connection as the last release does at an order that it
-     * lacks.
-     */
+    /** Begins to answer orders; nothing is a refusal. */
     public ScriptedCluster orders(Function<ServiceOrder, RgReply> answers) throws IOException {
-        open.add(FrameServer.open(LocalAcceptor.at(paths.socket("rgmanager")), RgProtocol.LOCAL, Hello.of("rgmanager"),
-                new FrameServer.Handler<RgRequest, RgReply, RgEvent>() {
-                    @Override
-                    public void received(Session<RgReply, RgEvent> session, long id, RgRequest request) {
-                        session.reply(id, new RgReply.Locked(false));
-                    }
+        return rgmanager(request ->
+                request instanceof ServiceOrder order ? answers.apply(order) : new RgReply.Locked(false));
+    }
 
-                    @Override
-                    public void receivedInternal(Session<RgReply, RgEvent> session, long id, InternalRequest request) {
-                        var order = ((InternalRequest.Order) request).order();
-                        ordered.add(order);
-                        Optional.ofNullable(answers.apply(order))
-                                .ifPresentOrElse(answer -> session.reply(id, answer), session::close);
-                    }
-                }));
-        return this;
+    /** The orders among the requests. */
+    public List<RgRequest> ordered() {
+        return asked.stream().filter(ServiceOrder.class::isInstance).toList();
     }
 
     /** A record with the flags of {@link ServiceRecord}. */

@@ -25,12 +25,14 @@ import org.quorate.prediction.Risks;
 import org.quorate.prediction.model.ServiceModel;
 import org.quorate.prediction.program.Observation;
 import org.quorate.prediction.program.Readiness;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
@@ -48,9 +50,6 @@ import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Chance;
 import org.quorate.time.Moment;
 import org.quorate.wire.Cbor;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.MemberProbes;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** A random cluster that has a past of orders, checks and updates, and that is predicted as the commands do it. */
 final class ClusterAtRest {
@@ -193,7 +192,7 @@ final class ClusterAtRest {
                 ask(new RgRequest.ManagersQuery(), RgReply.Managers.class),
                 ask(new RgRequest.LockQuery(), RgReply.Locked.class).locked(),
                 ask(new RgRequest.InstancesQuery(), RgReply.Instances.class));
-        var status = new DaemonAnswers(cman, nodes.nodes(), InternalReply.Exclusions.NONE, resources, List.of(),
+        var status = new DaemonAnswers(cman, nodes.nodes(), CmanReply.Exclusions.NONE, resources, List.of(),
                 FenceReply.Failures.NONE, List.of(), List.of(), Optional.of(site.present()), probes, List.of(),
                 ServiceFacts.NONE, Optional.empty()).status(0, text -> text);
         var findings = status.evidence().findings();

@@ -352,8 +352,6 @@ public final class Clusvcadm {
         RgReply.Ended ended;
         try {
             ended = new OrderClient(paths, "clusvcadm").give(options.order(node.map(CmanReply.Node::id).orElse(0)));
-        } catch (RefusedException tooOld) {
-            ended = new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
         } catch (IOException missing) {
             out.println("Could not connect to resource group manager");
             sayWhoMay(missing);

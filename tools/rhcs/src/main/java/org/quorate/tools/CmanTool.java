@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
 import org.quorate.system.Version;
@@ -30,8 +31,6 @@ import org.quorate.tools.cman.ServicesText;
 import org.quorate.tools.given.GivenCommands;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.InternalReply;
 import org.quorate.wire.server.StatusSocket;
 
 /** {@code cman_tool}: lets this node join and leave the cluster, shows and changes membership. cman_tool(8). */
@@ -155,7 +154,7 @@ public final class CmanTool {
         try (var client = CmanClient.at(StatusSocket.of(paths, "cmand"), NAME)) {
             var status = client.status();
             var nodes = client.nodes();
-            var leftOut = InternalReply.Exclusions.arePossible(nodes) ? cman.exclusion(Exclusion.Stage.IN_FORCE)
+            var leftOut = CmanReply.Exclusions.arePossible(nodes) ? cman.exclusion(Exclusion.Stage.IN_FORCE)
                     : Optional.<Exclusion>empty();
             out.print(CmanStatusText.of(status, nodes, leftOut, Files.exists(paths.socket("rgmanager"))));
         } catch (RefusedException refused) {

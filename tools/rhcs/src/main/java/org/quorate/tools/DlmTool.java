@@ -8,6 +8,8 @@ import org.quorate.api.dlm.DlmClient;
 import org.quorate.cli.CommandLine;
 import org.quorate.health.read.KernelReader;
 import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.Program;
@@ -17,8 +19,6 @@ import org.quorate.tools.lock.LockDaemons;
 import org.quorate.tools.lock.LocksText;
 import org.quorate.tools.lock.LockspacesText;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /** {@code dlm_tool}: shows and manages the lockspaces of this node. dlm_tool(8). */
 public final class DlmTool {

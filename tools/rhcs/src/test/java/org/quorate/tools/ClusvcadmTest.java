@@ -230,7 +230,7 @@ class ClusvcadmTest {
 
         assertThat(clusvcadm(arguments.split(" "))).isZero();
 
-        assertThat(cluster.ordered).map(Object::toString).containsExactly(order);
+        assertThat(cluster.ordered()).map(Object::toString).containsExactly(order);
         assertThat(printed() + err.text()).isEqualTo(text + "...Success\n");
     }
 
@@ -246,7 +246,7 @@ class ClusvcadmTest {
 
         assertThat(clusvcadm(arguments.split(" "))).isZero();
 
-        assertThat(cluster.ordered).map(Object::toString).containsExactly(order, "CheckSettled[configVersion=6]");
+        assertThat(cluster.ordered()).map(Object::toString).containsExactly(order, "CheckSettled[configVersion=6]");
         assertThat(printed() + err.text()).isEqualTo(text + "...Success\nThe cluster has settled\n");
     }
 
@@ -284,22 +284,22 @@ class ClusvcadmTest {
         """)
     void waitsAfterARequest(ServiceResult last, String timeout, int exit, String text) throws IOException {
         cluster.cman().orders(_ ->
-                new RgReply.Ended(cluster.ordered.size() < 2 ? ServiceResult.TRY_AGAIN : last, 0, "x"));
+                new RgReply.Ended(cluster.ordered().size() < 2 ? ServiceResult.TRY_AGAIN : last, 0, "x"));
 
         assertThat(clusvcadm("-u", "--wait", "--timeout", timeout)).isEqualTo(exit);
 
         assertThat(printed()).isEqualTo("Resource groups unlocked\n" + text + "\n");
         assertThat(err.text()).endsWith("clusvcadm: x\n");
-        assertThat(cluster.ordered).containsOnly(new ServiceOrder.CheckSettled(6));
+        assertThat(cluster.ordered()).containsOnly(new ServiceOrder.CheckSettled(6));
     }
 
     @Test
-    void saysThatTheLocalManagerIsTooOld() throws IOException {
+    void passesOnARefusal() throws IOException {
         cluster.cman().orders(_ -> null);
 
         for (String arguments : List.of("--wait", "--reset-failures a")) {
             assertThat(clusvcadm(arguments.split(" "))).isEqualTo(248);
-            assertThat(err.text()).startsWith("clusvcadm: rgmanager on this node is of an older release");
+            assertThat(err.text()).startsWith("clusvcadm: not now");
         }
     }
 

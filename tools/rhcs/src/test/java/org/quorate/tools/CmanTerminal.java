@@ -21,6 +21,7 @@ import org.quorate.protocol.cman.CmanProtocol;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
@@ -30,9 +31,6 @@ import org.quorate.system.Paths;
 import org.quorate.testing.PrintedText;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.FrameServer.Handler;
 import org.quorate.wire.server.LocalAcceptor;
@@ -51,8 +49,6 @@ final class CmanTerminal implements Closeable {
     /** Standard error as it was when the last change was asked for. */
     volatile String errWhenAsked = "";
     volatile List<Exclusion> exclusions = List.of();
-    /** Whether cmand ends a connection at an internal request, as that of release 0.3.0 does. */
-    volatile boolean isOlder;
     volatile int deviceVotes = -1;
     volatile List<String> flags = List.of("2node");
     volatile List<CmanReply.Node> nodes = List.of(
@@ -92,21 +88,7 @@ final class CmanTerminal implements Closeable {
     /** It runs, and answers as told. */
     void cmand() throws IOException {
         cmand = FrameServer.open(LocalAcceptor.at(paths.socket("cmand")), CmanProtocol.LOCAL, Hello.of("cmand"),
-                new Handler<>() {
-                    @Override
-                    public void received(Session<CmanReply, CmanEvent> session, long id, CmanRequest request) {
-                        answer(session, id, request);
-                    }
-
-                    @Override
-                    public void receivedInternal(Session<CmanReply, CmanEvent> session, long id, InternalRequest what) {
-                        if (isOlder) {
-                            session.close();
-                        } else {
-                            session.replyInternal(id, new InternalReply.Exclusions(exclusions));
-                        }
-                    }
-                });
+                this::answer);
         open.add(cmand);
     }
 
@@ -115,6 +97,7 @@ final class CmanTerminal implements Closeable {
             case CmanRequest.StatusQuery() -> session.reply(id, new CmanReply.Status("Cluster-Member", 6, "AMHA", 1037,
                     12, 1, deviceVotes, 1, flags, 8, List.of(0, 177), "amcluster1", 1, List.of("239.192.4.17"),
                     List.of("192.168.56.11"), epoch, waitsFor, "", false, overrideFences));
+            case CmanRequest.ExclusionsQuery() -> session.reply(id, new CmanReply.Exclusions(exclusions));
             case CmanRequest.NodesQuery() -> session.reply(id, new CmanReply.Nodes(nodes));
             case CmanRequest.Subscribe _ -> {
                 session.reply(id, new CmanReply.Done());

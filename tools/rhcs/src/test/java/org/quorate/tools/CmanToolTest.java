@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.system.RefusalNote;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.Exclusion;
 
 /** Changes that are asked for and what refuses them; wrong lines. */
 @Timeout(20)
@@ -136,18 +136,6 @@ class CmanToolTest {
         assertThat(terminal.run("status")).isZero();
         assertThat(terminal.out()).contains("\nFlags: 2node \n", "\nWarning: an override has left nodes out. ")
                 .endsWith(" b would run the services twice.\n");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"status, 0", "expected -e 1, 1", "votes -v 3, 1"})
-    void worksWithACmandThatKnowsNoInternalRequest(String line, int changes) throws Exception {
-        terminal.isOlder = true;
-        terminal.nodes = List.of(terminal.nodes.getFirst(), CmanTerminal.node(2, "b", "Dead", 0, 0));
-        terminal.epoch = CmanTerminal.alone(Takeover.NONE);
-        terminal.overrideFences = List.of("b");
-        terminal.cmand();
-        assertThat(terminal.run(line.split(" "))).as(terminal.err()).isZero();
-        assertThat(terminal.asked).hasSize(changes);
     }
 
     @Test

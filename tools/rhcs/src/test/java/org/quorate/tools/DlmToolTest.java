@@ -24,11 +24,11 @@ import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Role;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.testing.PrintedText;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Role;
-import org.quorate.wire.internal.KernelStatus.Wait;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /** The output of {@code dlm_tool}. */
 class DlmToolTest {

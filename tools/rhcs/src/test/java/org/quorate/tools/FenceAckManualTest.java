@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
 import org.quorate.testing.PrintedText;
 import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /** The dialogue and exit codes of fence_ack_manual. */
 class FenceAckManualTest {

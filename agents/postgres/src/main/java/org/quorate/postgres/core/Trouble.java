@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.postgres.core.fact.ClusterView;
 import org.quorate.postgres.core.fact.LoginReport;
-import org.quorate.wire.internal.ServiceFacts;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 
 /**
  * Something that is wrong with a running instance.

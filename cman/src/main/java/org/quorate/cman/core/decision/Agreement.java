@@ -15,11 +15,11 @@ import org.quorate.cman.core.quorum.Tally;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.Exclusion;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.Keepers;
 
 /**
  * The result of an exchange. Every member computes the same from the reports.

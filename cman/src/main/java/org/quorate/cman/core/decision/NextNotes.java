@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 import org.quorate.cman.core.message.ConfiguredNode;
 import org.quorate.cman.core.message.NodeReport;
 import org.quorate.cman.core.voting.RecordNotes;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.Keepers;
 
 /** The notes of the next record. */
 final class NextNotes {

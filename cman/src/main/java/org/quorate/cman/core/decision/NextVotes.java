@@ -9,10 +9,10 @@ import org.quorate.cman.core.message.VoteChange;
 import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.DiskGroups;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
-import org.quorate.wire.internal.DiskGroups;
-import org.quorate.wire.internal.Keepers;
 
 /** The votes of the next record. Any choice is safe, as long as its members have a majority of them. */
 final class NextVotes {

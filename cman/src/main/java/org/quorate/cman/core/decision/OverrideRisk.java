@@ -2,8 +2,8 @@ package org.quorate.cman.core.decision;
 
 import java.util.List;
 import org.quorate.cman.core.message.ConfiguredNode;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.Exclusion;
 
 /**
  * The risk that absent nodes undo a takeover by a minority. They never hear of it, and when they start again, they

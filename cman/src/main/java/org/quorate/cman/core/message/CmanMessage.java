@@ -3,9 +3,9 @@ package org.quorate.cman.core.message;
 import java.util.List;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.WatchedDaemon;
 import org.quorate.wire.peer.Digest;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /** A message between cmands. All but {@link Submit} and {@link Ordered} may come twice or late without harm. */
 public sealed interface CmanMessage {

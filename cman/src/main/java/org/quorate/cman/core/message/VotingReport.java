@@ -3,9 +3,9 @@ package org.quorate.cman.core.message;
 import java.util.List;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
-import org.quorate.wire.internal.Keepers;
 
 /**
  * The part of a report from which quorum is decided by voting records.

@@ -1,7 +1,7 @@
 package org.quorate.cman.core.silence;
 
-import static org.quorate.wire.pulse.WatchedDaemon.DLMD;
-import static org.quorate.wire.pulse.WatchedDaemon.RGMANAGER;
+import static org.quorate.protocol.cman.WatchedDaemon.DLMD;
+import static org.quorate.protocol.cman.WatchedDaemon.RGMANAGER;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,14 +23,14 @@ import org.quorate.cman.core.state.MembershipEffect.WakeAt;
 import org.quorate.cman.core.state.MembershipEvent;
 import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.SilentDaemon.Remedy;
+import org.quorate.protocol.cman.WatchedDaemon;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Keepers;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.SilentDaemon.Remedy;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /**
  * Asks the daemons of this node for their pulse, and applies the {@link Ladder} to those that are silent. Nothing

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.SilentDaemon.Remedy;
-import org.quorate.wire.pulse.WatchedDaemon;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.SilentDaemon.Remedy;
+import org.quorate.protocol.cman.WatchedDaemon;
 
 /**
  * The one rule for silent daemons: the mildest remedy comes first. Waiting cannot make two owners, because the node

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.pulse.Pulse;
 import org.quorate.time.Moment;
-import org.quorate.wire.pulse.Pulse;
 
 /**
  * One daemon of this node, over all its restarts. Its silence is counted in looks and not timed, so that a pause of

@@ -14,9 +14,9 @@ import org.quorate.cman.core.state.MembershipEffect;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.WatchedDaemon;
 import org.quorate.time.Moment;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /** The silent daemons of all members, as their cmands have announced them, and the log lines about each change. */
 final class SilenceBoard {

@@ -24,13 +24,13 @@ import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.Departure;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.RecordNumber;
 import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Keepers;
-import org.quorate.wire.internal.RecordNumber;
 
 /** The state of this member: what it tells the others of itself, and what it takes over from an agreement. */
 public final class LocalMember {

@@ -19,12 +19,12 @@ import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.cman.Takeover;
 import org.quorate.protocol.cman.Victim;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Keepers;
 
 /** This member's voting records, its victims, and the news that it has for the next record. */
 public final class LocalVoting {

@@ -11,9 +11,9 @@ import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.GaveUp.Ground;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.WatchedDaemon;
 import org.quorate.time.Moment;
 import org.quorate.wire.Refused;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface MembershipEffect {

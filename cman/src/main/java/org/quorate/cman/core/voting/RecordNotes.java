@@ -1,9 +1,9 @@
 package org.quorate.cman.core.voting;
 
 import java.util.List;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.wire.Positional;
-import org.quorate.wire.internal.Keepers;
 
 /**
  * Facts that each voting record hands on to the next, and that do not bear on quorum. A quorum disk and a file of

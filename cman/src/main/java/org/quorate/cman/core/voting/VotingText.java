@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.Keepers;
 
 /**
  * A history as text, for a node's file and for the quorum disk. A name ends its line.

@@ -20,7 +20,7 @@ import org.quorate.cman.core.voting.Holder;
 import org.quorate.cman.core.voting.Notation;
 import org.quorate.cman.core.voting.SelfFencing;
 import org.quorate.cman.core.voting.VotingHistory;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /** The reports of one exchange, as the tables write them. */
 final class Exchange {

@@ -11,7 +11,7 @@ import org.quorate.cman.core.voting.Notation;
 import org.quorate.cman.core.voting.RecordNotes;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /** What the next record says of the keepers of stored values. */
 class NextNotesTest {

@@ -11,7 +11,7 @@ import org.quorate.cman.core.voting.Notation;
 import org.quorate.cman.core.voting.VoteTable;
 import org.quorate.cman.core.voting.VotingHistory;
 import org.quorate.cman.core.voting.VotingRecord;
-import org.quorate.wire.internal.Exclusion;
+import org.quorate.protocol.cman.Exclusion;
 
 /** Which nodes could undo an override, and how long that is remembered. {@link Exchange} explains the columns. */
 class OverrideRiskTest {

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.pulse.SilentDaemon;
-import org.quorate.wire.pulse.WatchedDaemon;
+import org.quorate.protocol.cman.SilentDaemon;
+import org.quorate.protocol.cman.WatchedDaemon;
 
 class LadderTest {
     @ParameterizedTest(name = "{8}")

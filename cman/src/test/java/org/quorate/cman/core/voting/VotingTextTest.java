@@ -9,9 +9,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.Keepers;
 
 class VotingTextTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.config.xml.Element;
+import org.quorate.protocol.ccs.DraftTest;
 import org.quorate.protocol.ccs.NodeReadiness.Finding;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.system.Paths;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.Obstacle;
 
 /**
  * Asks a node's resource agents whether it has what their starts need. It keeps the answers for one cluster.conf at a

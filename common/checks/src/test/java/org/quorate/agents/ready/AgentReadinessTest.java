@@ -20,9 +20,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.NodeReadiness.Finding;
+import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.redaction.Withheld;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.Obstacle;
 
 /** Stand-in agents that run their attribute {@code do}. */
 class AgentReadinessTest {

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
+import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.NodeEvents;
 
 /** Reads this node's record: the files and the spool together. A disk that hangs holds one thread, and no caller. */
 public final class OwnRecord {

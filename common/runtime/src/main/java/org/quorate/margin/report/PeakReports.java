@@ -10,10 +10,11 @@ import java.util.function.Consumer;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Peak;
 import org.quorate.margin.Timed;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,8 +64,8 @@ public final class PeakReports implements Consumer<Margin>, Closeable {
     }
 
     private static Receiver ccsd(Paths paths, String program, Duration limit) {
-        return peaks -> new InternalClient(paths.socket("ccsd"), program)
-                .ask(new InternalRequest.PeaksSeen(peaks), limit);
+        return peaks -> new LocalDaemon<>(paths.socket("ccsd"), CcsProtocol.LOCAL, program)
+                .ask(new CcsRequest.PeaksSeen(peaks), limit);
     }
 
     PeakReports start() {

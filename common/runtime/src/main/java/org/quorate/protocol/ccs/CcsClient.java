@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -68,28 +69,28 @@ public final class CcsClient implements Closeable {
         };
         var client = new CcsClient(FrameClient.local(paths.socket("ccsd"), CcsProtocol.LOCAL, Hello.of(program),
                 listener));
-        client.ask(new CcsRequest.Subscribe(), CcsReply.Document.class, ANSWER_LIMIT);
+        client.ask(new CcsRequest.Subscribe(), ANSWER_LIMIT);
         return client;
     }
 
     /** The configuration in force. */
     public CcsReply.Document document() throws IOException {
-        return ask(new CcsRequest.DocumentQuery(), CcsReply.Document.class, ANSWER_LIMIT);
+        return ask(new CcsRequest.DocumentQuery(), ANSWER_LIMIT);
     }
 
     /** See {@link CcsRequest.OutlineQuery}. */
     public CcsReply.Document outline() throws IOException {
-        return ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class, ANSWER_LIMIT);
+        return ask(new CcsRequest.OutlineQuery(), ANSWER_LIMIT);
     }
 
     /** The configuration to join the cluster with; see {@link CcsRequest.JoinQuery}. */
     public CcsReply.Document documentToJoin() throws IOException {
-        return ask(new CcsRequest.JoinQuery(), CcsReply.Document.class, ANSWER_LIMIT);
+        return ask(new CcsRequest.JoinQuery(), ANSWER_LIMIT);
     }
 
     /** What is known of versions. */
     public CcsReply.Status status() throws IOException {
-        return ask(new CcsRequest.StatusQuery(), CcsReply.Status.class, ANSWER_LIMIT);
+        return ask(new CcsRequest.StatusQuery(), ANSWER_LIMIT);
     }
 
     /**
@@ -100,7 +101,7 @@ public final class CcsClient implements Closeable {
      */
     public CcsReply.Document reload(int version) throws IOException, RefusedException {
         // A newer file is brought to all members first, and ccsd then answers as to an update.
-        return client.call(new CcsRequest.Reload(version), UPDATE_LIMIT) instanceof CcsReply.Document held
+        return client.ask(new CcsRequest.Reload(version), UPDATE_LIMIT) instanceof CcsReply.Document held
                 ? held
                 : document();
     }
@@ -120,7 +121,7 @@ public final class CcsClient implements Closeable {
      * @throws RefusedException when it is in force nowhere, with the reasons
      */
     public CcsReply.Updated update(CcsRequest.Update update) throws IOException, RefusedException {
-        return (CcsReply.Updated) client.call(update, UPDATE_LIMIT);
+        return client.ask(update, UPDATE_LIMIT);
     }
 
     /**
@@ -129,17 +130,17 @@ public final class CcsClient implements Closeable {
      * @throws RefusedException when they cannot be asked
      */
     public CcsReply.DryRunEnded dryRun(byte[] document) throws IOException, RefusedException {
-        return (CcsReply.DryRunEnded) client.call(new CcsRequest.DryRun(document), UPDATE_LIMIT);
+        return client.ask(new CcsRequest.DryRun(document), UPDATE_LIMIT);
     }
 
     /** What each node of the configuration has. */
     public List<NodeState> nodes() throws IOException {
-        return ask(new CcsRequest.NodesQuery(), CcsReply.Nodes.class, ANSWER_LIMIT).nodes();
+        return ask(new CcsRequest.NodesQuery(), ANSWER_LIMIT).nodes();
     }
 
     /** What was in force on this node, the oldest first. */
     public List<Change> history() throws IOException {
-        return ask(new CcsRequest.HistoryQuery(), CcsReply.History.class, ANSWER_LIMIT).changes();
+        return ask(new CcsRequest.HistoryQuery(), ANSWER_LIMIT).changes();
     }
 
     /**
@@ -149,7 +150,7 @@ public final class CcsClient implements Closeable {
      * @throws RefusedException when it has no such
      */
     public CcsReply.Document version(String which) throws IOException, RefusedException {
-        return (CcsReply.Document) client.call(new CcsRequest.VersionQuery(which), ANSWER_LIMIT);
+        return client.ask(new CcsRequest.VersionQuery(which), ANSWER_LIMIT);
     }
 
     /**
@@ -158,12 +159,12 @@ public final class CcsClient implements Closeable {
      * @throws RefusedException when the change cannot begin or go on; the members still hear each other
      */
     public CcsReply.KeyChanged changeKey() throws IOException, RefusedException {
-        return (CcsReply.KeyChanged) client.call(new CcsRequest.ChangeKey(), UPDATE_LIMIT);
+        return client.ask(new CcsRequest.ChangeKey(), UPDATE_LIMIT);
     }
 
-    private <T extends CcsReply> T ask(CcsRequest request, Class<T> reply, Duration limit) throws IOException {
+    private <A extends CcsReply> A ask(Asks<A> request, Duration limit) throws IOException {
         try {
-            return reply.cast(client.call(request, limit));
+            return client.ask(request, limit);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Objects;
 
 /** A reply to another node's ccsd. */
-public sealed interface CcsPeerReply {
+public sealed interface CcsPeerReply permits CcsPeerReply.Held, CcsPeerReply.Staged, CcsPeerReply.State,
+        CcsPeerReply.Keys, CcsPeerReply.OwnProbes, MemberReply {
     /**
      * What it has in force.
      *
@@ -46,22 +47,12 @@ public sealed interface CcsPeerReply {
         }
     }
 
-    /**
-     * What its node has.
-     *
-     * @param readiness one if it was asked for
-     */
-    record State(NodeState state, List<NodeReadiness> readiness) implements CcsPeerReply {
-        public State {
-            readiness = readiness == null ? List.of() : List.copyOf(readiness);
-        }
-
-        /** Without readiness. */
-        public State(NodeState state) {
-            this(state, List.of());
-        }
-    }
+    /** What its node has. */
+    record State(NodeState state) implements CcsPeerReply {}
 
     /** The cluster keys that all daemons of its node use. */
     record Keys(KeyState state) implements CcsPeerReply {}
+
+    /** One member's probes, and the state of its cluster.conf. */
+    record OwnProbes(NodeState state, MemberProbes probes) implements CcsPeerReply {}
 }

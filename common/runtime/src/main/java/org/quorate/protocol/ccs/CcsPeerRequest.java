@@ -1,11 +1,14 @@
 package org.quorate.protocol.ccs;
 
 import java.util.Objects;
+import org.quorate.wire.Asks;
 
 /** A request to another node's ccsd, over a connection authenticated by the cluster key. */
-public sealed interface CcsPeerRequest {
+public sealed interface CcsPeerRequest permits CcsPeerRequest.Fetch, CcsPeerRequest.Stage, CcsPeerRequest.StateQuery,
+        CcsPeerRequest.Offer, CcsPeerRequest.ChangeKey, CcsPeerRequest.OwnProbesQuery, CcsPeerRequest.OwnEventsQuery,
+        CcsPeerRequest.KeepEvents, MemberRequest {
     /** Asks for {@link CcsPeerReply.Held}. */
-    record Fetch() implements CcsPeerRequest {}
+    record Fetch() implements CcsPeerRequest, Asks<CcsPeerReply.Held> {}
 
     /**
      * Asks to check a new configuration and put it ready on the disk; answered with {@link CcsPeerReply.Staged}, or
@@ -20,7 +23,7 @@ public sealed interface CcsPeerRequest {
      * @param since     the epoch that counts as that of the agreement; 0 for {@code epoch}
      */
     record Stage(long epoch, String update, int initiator, byte[] document, boolean trial, Change change, long since)
-            implements CcsPeerRequest {
+            implements CcsPeerRequest, Asks<CcsPeerReply.Staged> {
         public Stage {
             change = Objects.requireNonNullElse(change, new Change(0, "", 0, 0, "", "", ""));
         }
@@ -31,17 +34,8 @@ public sealed interface CcsPeerRequest {
         }
     }
 
-    /**
-     * Asks for {@link CcsPeerReply.State}.
-     *
-     * @param readinessMillis how long the node may take to check its readiness; 0 if that is not wanted
-     */
-    record StateQuery(long readinessMillis) implements CcsPeerRequest {
-        /** Without readiness. */
-        public StateQuery() {
-            this(0);
-        }
-    }
+    /** Asks what the node has. */
+    record StateQuery() implements CcsPeerRequest, Asks<CcsPeerReply.State> {}
 
     /**
      * Says what the sender, which has just started, has; told, not asked. Whose own was agreed on earlier takes it
@@ -51,7 +45,7 @@ public sealed interface CcsPeerRequest {
      * @param epoch    see {@link CcsPeerReply.Held}
      * @param agreed   see {@link CcsPeerReply.Held}
      */
-    record Offer(byte[] document, long epoch, boolean agreed) implements CcsPeerRequest {
+    record Offer(byte[] document, long epoch, boolean agreed) implements CcsPeerRequest, Asks<CcsPeerReply.Staged> {
         /** A configuration of which nothing else is known. */
         public Offer(byte[] document) {
             this(document, 0, false);
@@ -64,7 +58,7 @@ public sealed interface CcsPeerRequest {
      *
      * @param key the new key, if the step is to accept it; else empty
      */
-    record ChangeKey(KeyStep step, byte[] key) implements CcsPeerRequest {
+    record ChangeKey(KeyStep step, byte[] key) implements CcsPeerRequest, Asks<CcsPeerReply.Keys> {
         public ChangeKey {
             step = Objects.requireNonNullElse(step, KeyStep.CHECK);
             key = key == null ? new byte[0] : key;
@@ -75,4 +69,19 @@ public sealed interface CcsPeerRequest {
             this(step, new byte[0]);
         }
     }
+
+    /** Asks for the node's readiness. */
+    record OwnProbesQuery(long limitMillis) implements CcsPeerRequest, Asks<CcsPeerReply.OwnProbes> {}
+
+    /** Asks for the node's events, at most so many bytes of each series. */
+    record OwnEventsQuery(long ageMillis, long limitMillis, int mostBytes) implements CcsPeerRequest,
+            Asks<MemberReply.Events> {}
+
+    /**
+     * Gives copies of events to keep. The reply is empty.
+     *
+     * @param clockMillis the sender's wall clock now
+     * @param events      in the form of {@code EventBytes}
+     */
+    record KeepEvents(long clockMillis, byte[] events) implements CcsPeerRequest, Asks<MemberReply.Events> {}
 }

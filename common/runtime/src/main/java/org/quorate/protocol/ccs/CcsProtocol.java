@@ -26,7 +26,14 @@ public final class CcsProtocol {
                     .with(10, CcsRequest.JoinQuery.class)
                     .with(11, CcsRequest.ChangeKey.class)
                     .with(12, CcsRequest.OutlineQuery.class)
-                    .with(13, CcsRequest.ReadinessQuery.class),
+                    .with(0x8001, CcsRequest.ProbesQuery.class)
+                    .with(0x8005, MemberRequest.TestFencing.class)
+                    .with(0x8008, MemberRequest.TestDraft.class)
+                    .with(0x8009, MemberRequest.ResourcesQuery.class)
+                    .with(0x800A, MemberRequest.ChangeQuery.class)
+                    .with(0x8014, CcsRequest.EventsQuery.class)
+                    .with(0x8028, MemberRequest.MarginsQuery.class)
+                    .with(0x8029, CcsRequest.PeaksSeen.class),
             new Messages<CcsReply>()
                     .with(1, CcsReply.Document.class)
                     .with(2, CcsReply.Updated.class)
@@ -35,7 +42,13 @@ public final class CcsProtocol {
                     .with(5, CcsReply.Nodes.class)
                     .with(6, CcsReply.History.class)
                     .with(7, CcsReply.KeyChanged.class)
-                    .with(8, CcsReply.Readiness.class),
+                    .with(0x8001, CcsReply.Probes.class)
+                    .with(0x8005, MemberReply.Untested.class)
+                    .with(0x8007, MemberReply.DraftTests.class)
+                    .with(0x8008, MemberReply.Resources.class)
+                    .with(0x8009, MemberReply.ChangeState.class)
+                    .with(0x8014, MemberReply.Events.class)
+                    .with(0x8028, MemberReply.MarginsKept.class),
             new Messages<CcsEvent>().with(1, CcsEvent.Changed.class));
 
     /** What two ccsd may say to each other. */
@@ -45,12 +58,27 @@ public final class CcsProtocol {
                     .with(2, CcsPeerRequest.Stage.class)
                     .with(3, CcsPeerRequest.StateQuery.class)
                     .with(4, CcsPeerRequest.Offer.class)
-                    .with(5, CcsPeerRequest.ChangeKey.class),
+                    .with(5, CcsPeerRequest.ChangeKey.class)
+                    .with(0x8002, CcsPeerRequest.OwnProbesQuery.class)
+                    .with(0x8005, MemberRequest.TestFencing.class)
+                    .with(0x8008, MemberRequest.TestDraft.class)
+                    .with(0x8009, MemberRequest.ResourcesQuery.class)
+                    .with(0x800A, MemberRequest.ChangeQuery.class)
+                    .with(0x8015, CcsPeerRequest.KeepEvents.class)
+                    .with(0x8016, CcsPeerRequest.OwnEventsQuery.class)
+                    .with(0x8028, MemberRequest.MarginsQuery.class),
             new Messages<CcsPeerReply>()
                     .with(1, CcsPeerReply.Held.class)
                     .with(2, CcsPeerReply.Staged.class)
                     .with(3, CcsPeerReply.State.class)
-                    .with(4, CcsPeerReply.Keys.class),
+                    .with(4, CcsPeerReply.Keys.class)
+                    .with(0x8002, CcsPeerReply.OwnProbes.class)
+                    .with(0x8005, MemberReply.Untested.class)
+                    .with(0x8007, MemberReply.DraftTests.class)
+                    .with(0x8008, MemberReply.Resources.class)
+                    .with(0x8009, MemberReply.ChangeState.class)
+                    .with(0x8014, MemberReply.Events.class)
+                    .with(0x8028, MemberReply.MarginsKept.class),
             new Messages<>());
 
     private CcsProtocol() {}

@@ -3,14 +3,18 @@ package org.quorate.protocol.ccs;
 import java.util.List;
 
 /** A reply from ccsd. */
-public sealed interface CcsReply {
+public sealed interface CcsReply permits CcsReply.Reloaded, CcsReply.Status, CcsReply.DryRunEnded, CcsReply.Nodes,
+        CcsReply.History, CcsReply.KeyChanged, CcsReply.Probes, MemberReply {
+    /** What is in force after a reload, or the update that it has made. */
+    sealed interface Reloaded extends CcsReply {}
+
     /**
      * The configuration in force.
      *
      * @param version  config_version
      * @param document all bytes of cluster.conf
      */
-    record Document(int version, byte[] document) implements CcsReply {}
+    record Document(int version, byte[] document) implements Reloaded {}
 
     /**
      * An update is in force on all members.
@@ -22,7 +26,7 @@ public sealed interface CcsReply {
      * @param lacks what it needs and members do not have, such as an agent, a line each with the member's name
      */
     record Updated(int from, int to, List<String> nodes, List<String> troubles, List<String> lacks)
-            implements CcsReply {
+            implements Reloaded {
         public Updated {
             nodes = nodes == null ? List.of() : List.copyOf(nodes);
             troubles = troubles == null ? List.of() : List.copyOf(troubles);
@@ -118,10 +122,10 @@ public sealed interface CcsReply {
         }
     }
 
-    /** The readiness of each member whose ccsd takes part. */
-    record Readiness(List<NodeReadiness> nodes) implements CcsReply {
-        public Readiness {
-            nodes = nodes == null ? List.of() : List.copyOf(nodes);
+    /** The probes of each member whose ccsd takes part. */
+    record Probes(List<MemberProbes> members) implements CcsReply {
+        public Probes {
+            members = List.copyOf(members);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
@@ -122,12 +123,12 @@ public final class CmanClient implements Closeable {
 
     /** What {@code cman_tool status} shows. */
     public CmanReply.Status status() throws IOException, RefusedException {
-        return (CmanReply.Status) ask(new CmanRequest.StatusQuery());
+        return ask(new CmanRequest.StatusQuery());
     }
 
     /** What {@code cman_tool nodes} shows. */
     public List<CmanReply.Node> nodes() throws IOException, RefusedException {
-        return ((CmanReply.Nodes) ask(new CmanRequest.NodesQuery())).nodes();
+        return ask(new CmanRequest.NodesQuery()).nodes();
     }
 
     /**
@@ -137,22 +138,22 @@ public final class CmanClient implements Closeable {
      * @throws RefusedException EBUSY when a program still needs the cluster, EALREADY when it is leaving already
      */
     public void leave(boolean force, boolean remove) throws IOException, RefusedException {
-        client.call(new CmanRequest.Leave(force, remove), LEAVE_LIMIT);
+        client.ask(new CmanRequest.Leave(force, remove), LEAVE_LIMIT);
     }
 
     /**
-     * Asks or tells anything else.
+     * Asks anything else.
      *
      * @throws RefusedException when it is refused
      * @throws IOException      when cmand is gone, or does not answer in time
      */
-    public CmanReply ask(CmanRequest request) throws IOException, RefusedException {
-        return client.call(request, ANSWER_LIMIT);
+    public <A extends CmanReply> A ask(Asks<A> request) throws IOException, RefusedException {
+        return client.ask(request, ANSWER_LIMIT);
     }
 
     /**
      * Asks without waiting: {@code then} is called with the answer by the thread that reads, or {@code otherwise} with
-     * what {@link #ask(CmanRequest)} would have thrown.
+     * what {@link #ask(Asks)} would have thrown.
      */
     public void ask(CmanRequest request, Consumer<CmanReply> then, Consumer<Exception> otherwise) {
         client.call(request, then, otherwise);

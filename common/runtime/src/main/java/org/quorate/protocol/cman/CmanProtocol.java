@@ -30,13 +30,21 @@ public final class CmanProtocol {
                     .with(20, CmanRequest.LeaseDevice.class)
                     .with(21, CmanRequest.AwaitPartition.class)
                     .with(22, CmanRequest.SendConfirmed.class)
-                    .with(23, CmanRequest.ReportServices.class),
+                    .with(23, CmanRequest.ReportServices.class)
+                    .with(0x8000, CmanRequest.ExclusionsQuery.class)
+                    .with(0x8003, CmanRequest.WatchdogQuery.class)
+                    .with(0x800B, CmanRequest.SilencesQuery.class)
+                    .with(0x803C, CmanRequest.ReportCutOff.class),
             new Messages<CmanReply>()
                     .with(1, CmanReply.Done.class)
                     .with(2, CmanReply.Status.class)
                     .with(3, CmanReply.Nodes.class)
                     .with(4, CmanReply.Quiet.class)
-                    .with(5, CmanReply.Partition.class),
+                    .with(5, CmanReply.Partition.class)
+                    .with(0x8000, CmanReply.Exclusions.class)
+                    .with(0x8003, CmanReply.Watchdog.class)
+                    .with(0x800A, CmanReply.Silences.class)
+                    .with(0x803C, CmanReply.Noted.class),
             new Messages<CmanEvent>()
                     .with(1, CmanEvent.EpochInstalled.class)
                     .with(2, CmanEvent.Delivered.class)

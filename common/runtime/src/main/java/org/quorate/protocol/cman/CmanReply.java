@@ -1,6 +1,7 @@
 package org.quorate.protocol.cman;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A reply from cmand. */
 public sealed interface CmanReply {
@@ -214,4 +215,37 @@ public sealed interface CmanReply {
             return new CmanRequest.AwaitPartition(epoch.number(), reachable, records);
         }
     }
+
+    /** The nodes that an override has left out, and those that one would leave out now; at most one of each stage. */
+    record Exclusions(List<Exclusion> all) implements CmanReply {
+        /** No override is a risk, or cmand is too old to tell. */
+        public static final Exclusions NONE = new Exclusions(List.of());
+
+        public Exclusions {
+            all = List.copyOf(all);
+        }
+
+        /** The exclusion of this stage, if there is one. */
+        public Optional<Exclusion> of(Exclusion.Stage stage) {
+            return all.stream().filter(one -> one.stage() == stage).findFirst();
+        }
+
+        /** Whether cmand need be asked at all: only a node that is absent can be left out. */
+        public static boolean arePossible(List<Node> nodes) {
+            return nodes.stream().anyMatch(node -> node.id() > 0 && node.is(MemberState.DEAD));
+        }
+    }
+
+    /** Why the configured watchdog cannot be used; empty if it can, or none is configured. */
+    record Watchdog(String problem) implements CmanReply {}
+
+    /** The daemons of all members that do not answer. */
+    record Silences(List<SilentDaemon> all) implements CmanReply {
+        public Silences {
+            all = List.copyOf(all);
+        }
+    }
+
+    /** The daemon has received a report. */
+    record Noted() implements CmanReply {}
 }

@@ -35,7 +35,7 @@ public final class FenceClient implements Closeable {
 
     /** Enters the fence domain, or asks for it: {@link #domain} tells when it is so. */
     public void join() throws IOException, RefusedException {
-        fenced.call(new FenceRequest.Join(), ANSWER);
+        fenced.ask(new FenceRequest.Join(), ANSWER);
     }
 
     /**
@@ -44,7 +44,7 @@ public final class FenceClient implements Closeable {
      * @throws RefusedException with {@code EBUSY} while something on this node depends on it
      */
     public void leave() throws IOException, RefusedException {
-        fenced.call(new FenceRequest.Leave(), ANSWER);
+        fenced.ask(new FenceRequest.Leave(), ANSWER);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class FenceClient implements Closeable {
      * @throws RefusedException with {@code ENOENT} while this node is not in it
      */
     public FenceReply.Domain domain() throws IOException, RefusedException {
-        return as(FenceReply.Domain.class, fenced.call(new FenceRequest.DomainQuery(), ANSWER));
+        return fenced.ask(new FenceRequest.DomainQuery(), ANSWER);
     }
 
     /**
@@ -64,21 +64,17 @@ public final class FenceClient implements Closeable {
      *                          this was first said by this client
      */
     public void acknowledge(String node, String by) throws IOException, RefusedException {
-        fenced.call(new FenceRequest.Acknowledge(node, by), ANSWER);
+        fenced.ask(new FenceRequest.Acknowledge(node, by), ANSWER);
     }
 
-    /**
-     * Waits until nobody else operates on the node.
-     *
-     * @return {@link FenceReply.Granted}, or {@link FenceReply.AlreadyFenced}
-     */
-    public FenceReply beginOperation(String node) throws IOException, RefusedException {
-        return fenced.call(new FenceRequest.BeginOperation(node), TURN);
+    /** Waits until nobody else operates on the node. */
+    public FenceReply.Turn beginOperation(String node) throws IOException, RefusedException {
+        return fenced.ask(new FenceRequest.BeginOperation(node), TURN);
     }
 
     /** Ends what {@link #beginOperation} began; with success the cluster is told that the node is off. */
     public void endOperation(boolean success) throws IOException, RefusedException {
-        fenced.call(new FenceRequest.EndOperation(success), ANSWER);
+        fenced.ask(new FenceRequest.EndOperation(success), ANSWER);
     }
 
     /** Says how many services run on this node now. */
@@ -88,19 +84,12 @@ public final class FenceClient implements Closeable {
 
     /** What it decided lately, and why. */
     public List<String> decisions() throws IOException, RefusedException {
-        return as(FenceReply.Decisions.class, fenced.call(new FenceRequest.Dump(), ANSWER)).lines();
+        return fenced.ask(new FenceRequest.Dump(), ANSWER).lines();
     }
 
     /** Whether fenced is still there, as far as is known. */
     public boolean isOpen() {
         return fenced.isOpen();
-    }
-
-    private static <R extends FenceReply> R as(Class<R> type, FenceReply reply) throws IOException {
-        if (!type.isInstance(reply)) {
-            throw new IOException("fenced answered " + reply.getClass().getSimpleName());
-        }
-        return type.cast(reply);
     }
 
     @Override

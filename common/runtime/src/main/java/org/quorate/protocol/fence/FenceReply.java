@@ -1,21 +1,27 @@
 package org.quorate.protocol.fence;
 
 import java.util.List;
+import java.util.Map;
+import org.quorate.margin.Limit;
+import org.quorate.margin.LimitsInForce;
 
 /** A reply from fenced. */
 public sealed interface FenceReply {
     /** It is done, or accepted. */
     record Done() implements FenceReply {}
 
+    /** The end of the wait for a node. */
+    sealed interface Turn extends FenceReply {}
+
     /** The client has the node for itself now. */
-    record Granted() implements FenceReply {}
+    record Granted() implements Turn {}
 
     /**
      * The node has been cut off while the client waited for it.
      *
      * @param how as in {@link Node}
      */
-    record AlreadyFenced(String how) implements FenceReply {}
+    record AlreadyFenced(String how) implements Turn {}
 
     /**
      * What {@code fence_tool ls -n} shows.
@@ -93,4 +99,17 @@ public sealed interface FenceReply {
      * @param atMillis   wall-clock time of that, 0 for never
      */
     record Node(int id, boolean member, boolean victim, int lastMaster, String how, long atMillis) {}
+
+    /** What is known of the devices. */
+    record FenceTests(long testedMillis, Map<String, String> untestable, List<PassedTest> passed,
+            List<MissingUnfence> notUnfenced, List<HeadStart> headStarts) implements FenceReply {}
+
+    /** Whether the old cmand of a victim still answers. */
+    record VictimRuns(boolean answers) implements FenceReply {}
+
+    /** Why the devices were not tested, under the empty key; no entry if they were. */
+    record Untested(Map<String, String> why) implements FenceReply {}
+
+    /** The limits of the methods. */
+    record Limits(int version, List<Limit> all) implements FenceReply, LimitsInForce {}
 }

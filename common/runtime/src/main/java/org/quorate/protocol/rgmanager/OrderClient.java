@@ -13,7 +13,6 @@ import org.quorate.system.Paths;
 import org.quorate.time.Clock;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
-import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 
 /** Gives {@link ServiceOrder}s to the rgmanager of this node. Each call has a connection of its own. */
@@ -39,10 +38,9 @@ public final class OrderClient {
      * Gives an order, and waits until it is carried out. A ban is carried out when it is stored; the move follows.
      *
      * @return the result; a success has a reason only as a warning
-     * @throws IOException      when no rgmanager answers on this node
-     * @throws RefusedException when the rgmanager of this node is too old for the order
+     * @throws IOException when no rgmanager answers on this node
      */
-    public RgReply.Ended give(ServiceOrder order) throws IOException, RefusedException {
+    public RgReply.Ended give(ServiceOrder order) throws IOException {
         return ask(order, order instanceof ServiceOrder.Probe || order instanceof ServiceOrder.ShutDown ? PROBES : END);
     }
 
@@ -53,10 +51,9 @@ public final class OrderClient {
      * @return {@link ServiceResult#SUCCESS}, with the reason why some service stays down if one does;
      *         {@link ServiceResult#WARNING} if a service has failed or cannot leave its node;
      *         {@link ServiceResult#TRY_AGAIN} or {@link ServiceResult#NO_QUORUM} at the limit; or a refusal
-     * @throws IOException      when no cmand or rgmanager answers on this node
-     * @throws RefusedException when the rgmanager of this node is too old for the order
+     * @throws IOException when no cmand or rgmanager answers on this node
      */
-    public RgReply.Ended awaitSettled(Duration limit, Consumer<String> waiting) throws IOException, RefusedException {
+    public RgReply.Ended awaitSettled(Duration limit, Consumer<String> waiting) throws IOException {
         return repeat(ServiceOrder.CheckSettled::new, limit, waiting);
     }
 
@@ -65,22 +62,23 @@ public final class OrderClient {
      *
      * @param age the time since the change began
      * @return also {@link ServiceResult#FAILURE}, with the agent's error, as soon as one of those services has failed
-     * @throws IOException      when no cmand or rgmanager answers on this node
-     * @throws RefusedException when the rgmanager of this node is too old for the order
+     * @throws IOException when no cmand or rgmanager answers on this node
      */
     public RgReply.Ended awaitChange(Touched touched, Duration age, Duration limit, Consumer<String> waiting)
-            throws IOException, RefusedException {
+            throws IOException {
         var asked = Clock.MONOTONIC.now();
         return repeat(version -> new ServiceOrder.CheckChange(version, touched,
                 age.plus(asked.until(Clock.MONOTONIC.now())).toMillis()), limit, waiting);
     }
 
     private RgReply.Ended repeat(IntFunction<ServiceOrder> checkOfVersion, Duration limit, Consumer<String> waiting)
-            throws IOException, RefusedException {
+            throws IOException {
         var began = Clock.MONOTONIC.now();
         int version;
         try (var cman = CmanClient.connect(paths, program)) {
             version = cman.status().configVersion();
+        } catch (RefusedException refused) {
+            throw new IOException(refused.getMessage(), refused);
         }
         while (true) {
             var left = limit.minus(began.until(Clock.MONOTONIC.now()));
@@ -103,31 +101,17 @@ public final class OrderClient {
         }
     }
 
-    private RgReply.Ended ask(ServiceOrder order, Duration limit) throws IOException, RefusedException {
-        var client = connect();
-        try {
-            if (client.call(order, limit) instanceof RgReply.Ended ended) {
-                return ended;
-            }
-            throw new IOException("unexpected reply from rgmanager");
+    private RgReply.Ended ask(ServiceOrder order, Duration limit) throws IOException {
+        try (var client = FrameClient.local(paths.socket("rgmanager"), RgProtocol.LOCAL, Hello.of(program),
+                FrameClient.Listener.none())) {
+            return client.ask(order, limit);
+        } catch (RefusedException refused) {
+            return new RgReply.Ended(ServiceResult.INVALID, 0, refused.getMessage());
         } catch (IOException failed) {
             if (failed.getCause() instanceof TimeoutException) {
                 return new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, failed.getMessage());
             }
-            if (client.isOpen()) {
-                throw failed;
-            }
-            // The last release closes the connection at an unknown message. Unlike a dead daemon, it takes another.
-            connect().close();
-            throw new RefusedException(new Refused("ENOTSUP", "rgmanager on this node is of an older release,"
-                    + " which does not know this order", "upgrade it, and restart it"));
-        } finally {
-            client.close();
+            throw failed;
         }
-    }
-
-    private FrameClient<ServiceOrder, RgReply, RgEvent> connect() throws IOException {
-        return FrameClient.local(paths.socket("rgmanager"), OrderProtocol.LOCAL, Hello.of(program),
-                FrameClient.Listener.none());
     }
 }

@@ -9,7 +9,6 @@ import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.Hello;
-import org.quorate.wire.Refused;
 import org.quorate.wire.RefusedException;
 
 /** A program's connection to the rgmanager of its node. */
@@ -49,12 +48,7 @@ public final class RgClient implements Closeable {
      * @throws RefusedException when it cannot tell, with the reason
      */
     public RgReply.Effect effectOf(byte[] document) throws IOException, RefusedException {
-        return switch (client.call(new RgRequest.EffectQuery(document), ANSWER_LIMIT)) {
-            case RgReply.Effect effect -> effect;
-            case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Explained _, RgReply.Instances _,
-                    RgReply.Snapshot _ -> throw another();
-        };
+        return client.ask(new RgRequest.EffectQuery(document), ANSWER_LIMIT);
     }
 
     /**
@@ -64,12 +58,7 @@ public final class RgClient implements Closeable {
      * @throws RefusedException when there is no such service; its remedy is the reason, one line
      */
     public Explanation explain(ServiceName service) throws IOException, RefusedException {
-        return switch (client.call(new RgRequest.ExplainQuery(service), ANSWER_LIMIT)) {
-            case RgReply.Explained(var explanation) -> explanation;
-            case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Services _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _,
-                    RgReply.Snapshot _ -> throw another();
-        };
+        return client.ask(new RgRequest.ExplainQuery(service), ANSWER_LIMIT).explanation();
     }
 
     /**
@@ -79,20 +68,7 @@ public final class RgClient implements Closeable {
      * @throws RefusedException when the exchange takes too long
      */
     public List<ServiceRecord> agreedServices() throws IOException, RefusedException {
-        return switch (client.call(new RgRequest.AgreedQuery(), ANSWER_LIMIT)) {
-            case RgReply.Services(var _, var services) -> services;
-            case RgReply.Ended ended -> throw refusal(ended);
-            case RgReply.Explained _, RgReply.Managers _, RgReply.Locked _, RgReply.Effect _, RgReply.Instances _,
-                    RgReply.Snapshot _ -> throw another();
-        };
-    }
-
-    private static RefusedException refusal(RgReply.Ended ended) {
-        return new RefusedException(new Refused(ended.result().name(), ended.result().text(), ended.why()));
-    }
-
-    private static IOException another() {
-        return new IOException("unexpected reply from rgmanager");
+        return client.ask(new RgRequest.AgreedQuery(), ANSWER_LIMIT).services();
     }
 
     @Override

@@ -1,6 +1,10 @@
 package org.quorate.protocol.rgmanager;
 
 import java.util.List;
+import org.quorate.margin.Limit;
+import org.quorate.margin.LimitsInForce;
+import org.quorate.wire.Declining;
+import org.quorate.wire.Refused;
 
 /** A reply from rgmanager. */
 public sealed interface RgReply {
@@ -76,16 +80,37 @@ public sealed interface RgReply {
     }
 
     /**
-     * The end of {@link RgRequest.Act}.
+     * The end of an order. In place of another reply, it says why there is none.
      *
      * @param result what came out
      * @param owner  node id of who runs the service now, 0 for nobody
      * @param why    why so, one line; may be empty
      */
-    record Ended(ServiceResult result, int owner, String why) implements RgReply {
+    record Ended(ServiceResult result, int owner, String why) implements RgReply, Declining {
         public Ended {
             result = result == null ? ServiceResult.FAILURE : result;
             why = why == null ? "" : why;
         }
+
+        @Override
+        public Refused refusal() {
+            return new Refused(result.name(), result.text(), why);
+        }
     }
+
+    /** What rgmanager knows. It waits for managers that are about to agree, and knows nothing without quorum. */
+    record Facts(ServiceFacts facts) implements RgReply {}
+
+    /** The value of an attribute; empty if it is not set. */
+    record Value(String text) implements RgReply {}
+
+    /** The resources of the services, parents first. */
+    record Resources(List<ResourceFact> all) implements RgReply {
+        public Resources {
+            all = List.copyOf(all);
+        }
+    }
+
+    /** The limits of the agents' calls. */
+    record Limits(int version, List<Limit> all) implements RgReply, LimitsInForce {}
 }

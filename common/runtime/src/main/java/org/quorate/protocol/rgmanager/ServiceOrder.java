@@ -2,14 +2,15 @@ package org.quorate.protocol.rgmanager;
 
 import java.util.List;
 import java.util.Objects;
+import org.quorate.wire.Asks;
 
 /**
  * An order to rgmanager that RHCS does not have; {@link OrderClient} gives it. All need root.
  *
- * <p>The interface is not sealed, so that later releases can add orders. Only its own records can be sent. A
- * {@code resource} is named by its name, by {@code type:name}, or by its {@linkplain Explanation.Resource#path path}.
+ * <p>A {@code resource} is named by its name, by {@code type:name}, or by its
+ * {@linkplain Explanation.Resource#path path}.
  */
-public interface ServiceOrder {
+public sealed interface ServiceOrder extends RgRequest, Asks<RgReply.Ended> {
     /**
      * Keeps a service off a node, and moves it away if it runs there. It replaces an earlier ban of that node.
      *

@@ -13,8 +13,7 @@ import org.quorate.wire.Greeting;
 import org.quorate.wire.Hello;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Protocol;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalRequest;
+import org.quorate.wire.Refused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,11 +59,6 @@ public final class FrameServer<Q, R, E> implements Closeable {
          * later, by any thread; id 0 is a message that awaits no answer.
          */
         void received(Session<R, E> session, long id, Q request);
-
-        /** The same for a request that is no API, which is answered with {@code session.replyInternal(id, ...)}. */
-        default void receivedInternal(Session<R, E> session, long id, InternalRequest request) {
-            session.refuse(id, InternalProtocol.UNKNOWN);
-        }
 
         /** A client is gone; called once for each that was opened. */
         default void closed(Session<R, E> session) {}
@@ -148,11 +142,10 @@ public final class FrameServer<Q, R, E> implements Closeable {
     }
 
     private void deliver(Session<R, E> session, long id, Frame frame) throws MalformedFrameException {
-        if (InternalProtocol.isInternal(frame)) {
-            InternalProtocol.request(frame).ifPresentOrElse(request -> handler.receivedInternal(session, id, request),
-                    () -> session.refuse(id, InternalProtocol.UNKNOWN));
-        } else {
+        if (protocol.requests().has(frame)) {
             handler.received(session, id, protocol.requests().message(frame));
+        } else {
+            session.refuse(id, Refused.UNKNOWN);
         }
     }
 

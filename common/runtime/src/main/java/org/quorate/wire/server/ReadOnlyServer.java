@@ -15,8 +15,6 @@ import org.quorate.wire.Hello;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Protocol;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,11 +64,6 @@ public final class ReadOnlyServer<Q, R, E> implements Closeable {
     public interface Access<Q, R> {
         /** Whether anybody may ask this. It must change nothing, and be answered exactly once. */
         boolean allows(Q request);
-
-        /** The same for an internal request. Its reply is not redacted, so it must hold no secret. */
-        default boolean allowsInternal(InternalRequest request) {
-            return false;
-        }
 
         /** The reply without anything that may hold a secret. */
         R redact(R reply);
@@ -186,23 +179,15 @@ public final class ReadOnlyServer<Q, R, E> implements Closeable {
         if (frame.kind() != Frame.Kind.REQUEST || frame.id() == 0) {
             throw new MalformedFrameException("not a request");
         }
-        if (InternalProtocol.isInternal(frame)) {
-            return answerInternal(session, frame);
+        if (!protocol.requests().has(frame)) {
+            return refusal(session, frame, Refused.UNKNOWN);
         }
         var request = protocol.requests().message(frame);
         if (!access.allows(request)) {
             return refusal(session, frame, DENIED);
         }
-        var reply = replyTo(session, () -> handler.received(session, frame.id(), request));
+        var reply = replyTo(session, frame.id(), request);
         return protocol.replies().frame(Frame.Kind.REPLY, frame.id(), access.redact(protocol.replies().message(reply)));
-    }
-
-    private Frame answerInternal(Session<R, E> session, Frame frame) throws IOException, InterruptedException {
-        var request = InternalProtocol.request(frame);
-        if (request.filter(access::allowsInternal).isEmpty()) {
-            return refusal(session, frame, request.isEmpty() ? InternalProtocol.UNKNOWN : DENIED);
-        }
-        return replyTo(session, () -> handler.receivedInternal(session, frame.id(), request.get()));
     }
 
     private Frame refusal(Session<R, E> session, Frame request, Refused why) throws InterruptedException {
@@ -210,10 +195,10 @@ public final class ReadOnlyServer<Q, R, E> implements Closeable {
         return session.next(Duration.ZERO).orElseThrow();
     }
 
-    private Frame replyTo(Session<R, E> session, Runnable delivery) throws IOException, InterruptedException {
+    private Frame replyTo(Session<R, E> session, long id, Q request) throws IOException, InterruptedException {
         handler.opened(session);
         try {
-            delivery.run();
+            handler.received(session, id, request);
             return session.next(ANSWER_LIMIT).filter(one -> one.kind() == Frame.Kind.REPLY)
                     .orElseThrow(() -> new IOException("no reply"));
         } finally {

@@ -13,8 +13,6 @@ import org.quorate.wire.Frame;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Messages;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,11 +66,6 @@ public final class Session<R, E> {
     /** Answers the request with this id. */
     public void reply(long id, R reply) {
         offer(replies.frame(Frame.Kind.REPLY, id, reply));
-    }
-
-    /** Answers the internal request with this id. */
-    public void replyInternal(long id, InternalReply reply) {
-        offer(InternalProtocol.MESSAGES.replies().frame(Frame.Kind.REPLY, id, reply));
     }
 
     /** Refuses the request with this id. */

@@ -20,8 +20,8 @@ import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.Trace;
+import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.NodeEvents;
 
 class OwnRecordTest {
     private static final ClusterEvent LOSS = new ClusterEvent.NodeLost("n2", 7, true);

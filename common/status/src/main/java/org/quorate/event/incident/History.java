@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent.ServiceChanged;
-import org.quorate.wire.internal.NodeEvents;
+import org.quorate.protocol.ccs.NodeEvents;
 
 /**
  * What has happened in a cluster since some time, by the records of the nodes that have answered.

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
-import org.quorate.wire.internal.NodeEvents;
+import org.quorate.protocol.ccs.NodeEvents;
 
 /**
  * Joins the records of several nodes, so that each event stands once and by the clock of the first node.

@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.quorate.event.incident.History;
 import org.quorate.event.incident.HistoryEvent;
 import org.quorate.event.incident.Incident;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.StatusSocket;
 
 /**
@@ -39,7 +38,7 @@ public record HistoryReader(Paths paths, String program) {
     /** The events since a wall-clock time, from the nodes that answer within a limit. */
     public History since(long sinceMillis, Duration limit) throws IOException {
         long age = System.currentTimeMillis() - sinceMillis;
-        return ask(new InternalRequest.EventsQuery(age, limit.toMillis(), false, ""), limit.plus(LIMIT));
+        return ask(new CcsRequest.EventsQuery(age, limit.toMillis(), false, ""), limit.plus(LIMIT));
     }
 
     /**
@@ -48,7 +47,7 @@ public record HistoryReader(Paths paths, String program) {
      */
     public Optional<Incident> latestFault(Duration limit) {
         try {
-            return ask(new InternalRequest.EventsQuery(RECENT.toMillis(), limit.toMillis() / 2, true, ""), limit)
+            return ask(new CcsRequest.EventsQuery(RECENT.toMillis(), limit.toMillis() / 2, true, ""), limit)
                     .latestFault();
         } catch (IOException unanswered) {
             return Optional.empty();
@@ -58,17 +57,17 @@ public record HistoryReader(Paths paths, String program) {
     /** The last failure that an agent of a service has reported; empty too if ccsd gives no answer in time. */
     public Optional<HistoryEvent> lastFailure(String service, Duration limit) {
         try {
-            return ask(new InternalRequest.EventsQuery(System.currentTimeMillis(), limit.toMillis() / 2, true, service),
+            return ask(new CcsRequest.EventsQuery(System.currentTimeMillis(), limit.toMillis() / 2, true, service),
                     limit).events().reversed().stream().findFirst();
         } catch (IOException unanswered) {
             return Optional.empty();
         }
     }
 
-    private History ask(InternalRequest.EventsQuery query, Duration limit) throws IOException {
-        try (var client = FrameClient.local(StatusSocket.of(paths, "ccsd"), InternalProtocol.MESSAGES,
+    private History ask(CcsRequest.EventsQuery query, Duration limit) throws IOException {
+        try (var client = FrameClient.local(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL,
                 Hello.of(program), FrameClient.Listener.none(), limit)) {
-            return History.of(((InternalReply.Events) client.call(query, limit)).nodes());
+            return History.of(client.ask(query, limit).nodes());
         } catch (RefusedException refused) {
             throw new IOException(refused.refused().line(), refused);
         }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import org.quorate.wire.Asks;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Protocol;
@@ -33,13 +34,13 @@ final class DaemonLink<Q, R, E> implements Closeable {
     }
 
     /** The reply; empty if the daemon is absent, hangs, or is too old for the question. */
-    <T> Optional<T> ask(Q request, Class<T> type) throws IOException {
+    <A extends R> Optional<A> ask(Asks<A> request) throws IOException {
         if (hungAt.filter(at -> System.nanoTime() - at < REST.toNanos()).isPresent()) {
             return Optional.empty();
         }
         hungAt = Optional.empty();
         try {
-            return Optional.of(connected().call(request, options.limit())).filter(type::isInstance).map(type::cast);
+            return Optional.of(connected().ask(request, options.limit()));
         } catch (RefusedException refused) {
             return Optional.empty();
         } catch (IOException failed) {

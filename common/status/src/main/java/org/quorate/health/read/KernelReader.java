@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.quorate.essential.MountView;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /** Finds out what waits in this node's kernel. It asks no daemon and touches no mount, since both may hang. */
 public record KernelReader(Paths paths) {

@@ -3,11 +3,12 @@ package org.quorate.health.read;
 import java.io.IOException;
 import java.time.Duration;
 import org.quorate.margin.Margins;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import org.quorate.wire.server.StatusSocket;
 
 /**
@@ -26,18 +27,18 @@ public record MarginsReader(Paths paths, String program) {
      * @throws IOException if ccsd does not answer
      */
     public Margins read(int mostOfKind) throws IOException {
-        return ask(new InternalRequest.MarginsQuery(mostOfKind, false));
+        return ask(new MemberRequest.MarginsQuery(mostOfKind, false));
     }
 
     /** The margins with only the days that a verdict needs. Root can get all margins this way. */
     public Margins readBrief(int mostOfKind) throws IOException {
-        return ask(new InternalRequest.MarginsQuery(mostOfKind, true));
+        return ask(new MemberRequest.MarginsQuery(mostOfKind, true));
     }
 
-    private Margins ask(InternalRequest query) throws IOException {
+    private Margins ask(MemberRequest.MarginsQuery query) throws IOException {
         try {
-            return new InternalClient(StatusSocket.of(paths, "ccsd"), program).ask(query, LIMIT)
-                    .map(reply -> ((InternalReply.MarginsKept) reply).margins()).orElse(Margins.NONE);
+            return new LocalDaemon<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL, program).ask(query, LIMIT)
+                    .map(MemberReply.MarginsKept::margins).orElse(Margins.NONE);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }

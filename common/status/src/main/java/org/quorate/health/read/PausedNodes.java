@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The rule against an update that would make the cluster forget the services of a paused node. */
 public record PausedNodes(Paths paths, String program) {
@@ -41,8 +41,9 @@ public record PausedNodes(Paths paths, String program) {
     /** A cluster may have no rgmanager at all, so its absence is no reason to refuse. */
     private List<Integer> ask() {
         try {
-            return new InternalClient(paths.socket("rgmanager"), program).ask(new InternalRequest.FactsQuery(), ANSWER)
-                    .map(reply -> ((InternalReply.Facts) reply).facts().handsOff()).orElse(List.of());
+            return new LocalDaemon<>(paths.socket("rgmanager"), RgProtocol.LOCAL, program)
+                    .ask(new RgRequest.FactsQuery(), ANSWER)
+                    .map(reply -> reply.facts().handsOff()).orElse(List.of());
         } catch (IOException | RefusedException absent) {
             return List.of();
         }

@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.quorate.protocol.ccs.CcsEvent;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.kernel.KernelReport;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.StatusSocket;
 
 /**
@@ -36,7 +37,7 @@ final class ReadinessReader {
     private final boolean watching;
     private final Duration limit;
     private final StatusReader.Options options;
-    private final DaemonLink<InternalRequest, InternalReply, Void> ccsd;
+    private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
     private CompletableFuture<List<MemberProbes>> round = CompletableFuture.completedFuture(List.of());
     /** The epoch and configuration of the last status, and those in which the round began. */
     private List<Long> state = List.of();
@@ -54,7 +55,7 @@ final class ReadinessReader {
         limit = watching ? BACKGROUND_LIMIT : options.limit();
         var socket = StatusSocket.of(paths, "ccsd");
         var patient = new StatusReader.Options(options.program(), limit.plus(MARGIN), Optional.empty());
-        ccsd = new DaemonLink<>(socket, InternalProtocol.MESSAGES, patient, Optional.empty());
+        ccsd = new DaemonLink<>(socket, CcsProtocol.LOCAL, patient, Optional.empty());
     }
 
     /**
@@ -102,8 +103,8 @@ final class ReadinessReader {
         }
         var unknown = List.of(MemberProbes.only(NodeReadiness.unknown(status.nodeName(), "its ccsd does not answer")));
         try (ccsd) {
-            return ccsd.ask(new InternalRequest.ProbesQuery(limit.toMillis()), InternalReply.Probes.class)
-                    .map(InternalReply.Probes::members).orElse(unknown);
+            return ccsd.ask(new CcsRequest.ProbesQuery(limit.toMillis()))
+                    .map(CcsReply.Probes::members).orElse(unknown);
         } catch (IOException failed) {
             return unknown;
         }

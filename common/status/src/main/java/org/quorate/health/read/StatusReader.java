@@ -36,15 +36,12 @@ import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
 import org.quorate.system.WaitNote;
-import org.quorate.wire.internal.InternalProtocol;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wire.server.StatusSocket;
 
 /** Reads the status from the local daemons and cluster.conf. It is not for several threads at a time. */
@@ -54,9 +51,7 @@ public final class StatusReader implements Closeable {
 
     private final Paths paths;
     private final DaemonLink<CmanRequest, CmanReply, CmanEvent> cman;
-    private final DaemonLink<InternalRequest, InternalReply, Void> cmanInternal;
     private final DaemonLink<RgRequest, RgReply, RgEvent> rgmanager;
-    private final DaemonLink<InternalRequest, InternalReply, Void> rgmanagerInternal;
     private final DaemonLink<FenceRequest, FenceReply, Void> fenced;
     private final DaemonLink<CcsRequest, CcsReply, CcsEvent> ccsd;
     private final ReadinessReader readiness;
@@ -83,12 +78,8 @@ public final class StatusReader implements Closeable {
         this.paths = paths;
         cman = new DaemonLink<>(StatusSocket.of(paths, "cmand"), CmanProtocol.LOCAL, options,
                 Optional.of(new CmanRequest.Subscribe(false)));
-        cmanInternal = new DaemonLink<>(StatusSocket.of(paths, "cmand"), InternalProtocol.MESSAGES, options,
-                Optional.empty());
         rgmanager = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), RgProtocol.LOCAL, options,
                 Optional.of(new RgRequest.Subscribe()));
-        rgmanagerInternal = new DaemonLink<>(StatusSocket.of(paths, "rgmanager"), InternalProtocol.MESSAGES, options,
-                Optional.empty());
         fenced = new DaemonLink<>(StatusSocket.of(paths, "fenced"), FenceProtocol.LOCAL, options, Optional.empty());
         ccsd = new DaemonLink<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL, options, Optional.empty());
         readiness = new ReadinessReader(paths, options);
@@ -105,11 +96,11 @@ public final class StatusReader implements Closeable {
         if (readable) {
             beginParsing();
         }
-        var answer = cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class);
+        var answer = cman.ask(new CmanRequest.StatusQuery());
         var status = answer.filter(one -> !one.present().members().isEmpty());
         var nodes = status.isPresent() ? nodes() : List.<CmanReply.Node>of();
         var exclusions = exclusions(nodes);
-        if (cman.hangs() || InternalReply.Exclusions.arePossible(nodes) && cmanInternal.hangs()) {
+        if (cman.hangs()) {
             throw new IOException("cmand runs but does not answer; see its log");
         }
         var kernel = status.flatMap(_ -> new KernelReader(paths).read());
@@ -124,20 +115,20 @@ public final class StatusReader implements Closeable {
                                     .map(what -> "it waits for " + what)));
         }
         var resources = resources();
-        var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanagerInternal
-                .ask(new InternalRequest.FactsQuery(), InternalReply.Facts.class)
-                .map(InternalReply.Facts::facts).orElse(ServiceFacts.NONE);
-        if (resources.services().ready() && (rgmanagerInternal.hangs() || !resources.hasInstancesOf(facts))) {
+        var facts = !resources.services().ready() ? ServiceFacts.NONE : rgmanager
+                .ask(new RgRequest.FactsQuery())
+                .map(RgReply.Facts::facts).orElse(ServiceFacts.NONE);
+        if (resources.services().ready() && (rgmanager.hangs() || !resources.hasInstancesOf(facts))) {
             // With only some of the answers, the problems in the others would go unreported.
             resources = DaemonAnswers.Resources.NONE;
             facts = ServiceFacts.NONE;
         }
         var explanations = explanations(resources.services());
-        var fencing = fenced.ask(new FenceRequest.FailuresQuery(), FenceReply.Failures.class);
+        var fencing = fenced.ask(new FenceRequest.FailuresQuery());
         var hung = Stream.of(fenced.hangs() ? "fenced" : "", rgmanager.hangs() ? "rgmanager" : "")
                 .filter(name -> !name.isEmpty()).toList();
-        var silent = cmanInternal.ask(new InternalRequest.SilencesQuery(), InternalReply.Silences.class)
-                .map(InternalReply.Silences::all).orElse(List.of());
+        var silent = cman.ask(new CmanRequest.SilencesQuery())
+                .map(CmanReply.Silences::all).orElse(List.of());
         var onDisk = parsed.join();
         active = onDisk.filter(file -> file.version() == status.get().configVersion()).or(() -> active);
         return new DaemonAnswers(status.get(), nodes, exclusions, resources, explanations,
@@ -147,13 +138,13 @@ public final class StatusReader implements Closeable {
 
     /** Whether the members have changed since this status was read. */
     public boolean isOutdated(ClusterStatus status) throws IOException {
-        return status.member() && cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class)
+        return status.member() && cman.ask(new CmanRequest.StatusQuery())
                 .filter(now -> now.present().number() != status.quorum().epoch()).isPresent();
     }
 
     /** Why this machine is no member, after {@link #read} has found that. */
     public Absence absence() throws IOException {
-        if (cman.ask(new CmanRequest.StatusQuery(), CmanReply.Status.class).isPresent()
+        if (cman.ask(new CmanRequest.StatusQuery()).isPresent()
                 || new WaitNote(paths).read().isPresent()) {
             return Absence.JOINING;
         } else if (Files.notExists(paths.clusterConf())) {
@@ -169,16 +160,16 @@ public final class StatusReader implements Closeable {
 
     /** The nodes with their links; none without cmand. */
     public List<CmanReply.Node> nodes() throws IOException {
-        return cman.ask(new CmanRequest.NodesQuery(), CmanReply.Nodes.class).map(CmanReply.Nodes::nodes)
+        return cman.ask(new CmanRequest.NodesQuery()).map(CmanReply.Nodes::nodes)
                 .orElse(List.of());
     }
 
-    private InternalReply.Exclusions exclusions(List<CmanReply.Node> nodes) throws IOException {
-        if (!InternalReply.Exclusions.arePossible(nodes)) {
-            return InternalReply.Exclusions.NONE;
+    private CmanReply.Exclusions exclusions(List<CmanReply.Node> nodes) throws IOException {
+        if (!CmanReply.Exclusions.arePossible(nodes)) {
+            return CmanReply.Exclusions.NONE;
         }
-        return cmanInternal.ask(new InternalRequest.ExclusionsQuery(), InternalReply.Exclusions.class)
-                .orElse(InternalReply.Exclusions.NONE);
+        return cman.ask(new CmanRequest.ExclusionsQuery())
+                .orElse(CmanReply.Exclusions.NONE);
     }
 
     private static Optional<FileTime> modified(Path file) {
@@ -202,22 +193,22 @@ public final class StatusReader implements Closeable {
 
     private void askForOutline() throws IOException {
         modified = Optional.empty();
-        parsed = CompletableFuture.completedFuture(ccsd.ask(new CcsRequest.OutlineQuery(), CcsReply.Document.class)
+        parsed = CompletableFuture.completedFuture(ccsd.ask(new CcsRequest.OutlineQuery())
                 .flatMap(outline -> ClusterFile.parse(outline.document()).root()).map(ClusterConfig::despiteErrors));
     }
 
     private DaemonAnswers.Resources resources() throws IOException {
-        var services = rgmanager.ask(new RgRequest.ServicesQuery(), RgReply.Services.class);
+        var services = rgmanager.ask(new RgRequest.ServicesQuery());
         if (services.isEmpty()) {
             return DaemonAnswers.Resources.NONE;
         }
-        var managers = rgmanager.ask(new RgRequest.ManagersQuery(), RgReply.Managers.class);
-        var locked = rgmanager.ask(new RgRequest.LockQuery(), RgReply.Locked.class);
+        var managers = rgmanager.ask(new RgRequest.ManagersQuery());
+        var locked = rgmanager.ask(new RgRequest.LockQuery());
         if (managers.isEmpty() || locked.isEmpty()) {
             return DaemonAnswers.Resources.NONE;
         }
         return new DaemonAnswers.Resources(services.get(), managers.get(), locked.get().locked(),
-                rgmanager.ask(new RgRequest.InstancesQuery(), RgReply.Instances.class)
+                rgmanager.ask(new RgRequest.InstancesQuery())
                         .orElse(DaemonAnswers.Resources.NONE.instances()));
     }
 
@@ -232,7 +223,7 @@ public final class StatusReader implements Closeable {
             if (explained.containsKey(service)) {
                 all.add(explained.get(service));
             } else if (!changing || ++stopped <= MOST_STOPPED) {
-                var answer = rgmanager.ask(new RgRequest.ExplainQuery(service.name()), RgReply.Explained.class)
+                var answer = rgmanager.ask(new RgRequest.ExplainQuery(service.name()))
                         .map(RgReply.Explained::explanation);
                 answer.ifPresent(all::add);
                 answer.filter(one -> !changing && one.record().equals(service))
@@ -244,7 +235,7 @@ public final class StatusReader implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (cman; cmanInternal; rgmanager; rgmanagerInternal; fenced; ccsd) {
+        try (cman; rgmanager; fenced; ccsd) {
             explained.clear();
         }
     }

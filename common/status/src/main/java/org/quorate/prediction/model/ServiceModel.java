@@ -12,10 +12,10 @@ import org.quorate.prediction.NodePlan;
 import org.quorate.prediction.Outcome;
 import org.quorate.prediction.Plan;
 import org.quorate.prediction.Preview;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.system.Paths;
 import org.quorate.votes.PredictionVotes;
-import org.quorate.wire.internal.DraftProbe;
 
 /** rgmanager's decisions, applied to clusters that are only supposed. */
 public interface ServiceModel {

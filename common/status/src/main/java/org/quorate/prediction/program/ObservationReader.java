@@ -25,6 +25,7 @@ import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Protocol;
@@ -106,7 +107,7 @@ record ObservationReader(Paths paths, Duration limit) {
     }
 
     private CmanReply.Status status() throws IOException {
-        return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.StatusQuery(), CmanReply.Status.class)
+        return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.StatusQuery())
                 .filter(one -> !one.present().members().isEmpty()).orElseThrow(() -> new IOException(
                         "this node is not a member, or cmand does not answer; ask a member, or add --offline"));
     }
@@ -115,7 +116,7 @@ record ObservationReader(Paths paths, Duration limit) {
     private Optional<RgReply.Snapshot> snapshot(ClusterConfig active) throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
-            var snapshot = ask("rgmanager", RgProtocol.LOCAL, new RgRequest.SnapshotQuery(), RgReply.Snapshot.class);
+            var snapshot = ask("rgmanager", RgProtocol.LOCAL, new RgRequest.SnapshotQuery());
             if (snapshot.filter(one -> one.configVersion() != active.version()).isEmpty()) {
                 return snapshot;
             } else if (System.nanoTime() - deadline > 0) {
@@ -127,7 +128,7 @@ record ObservationReader(Paths paths, Duration limit) {
     }
 
     private String records(CmanReply.Status status) throws IOException {
-        return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.NodesQuery(), CmanReply.Nodes.class)
+        return ask("cmand", CmanProtocol.LOCAL, new CmanRequest.NodesQuery())
                 .map(CmanReply.Nodes::records).filter(text -> !text.isEmpty() || !status.present().quorate())
                 .orElseThrow(() -> new IOException("cmand has no voting record yet; wait until the cluster has started,"
                         + " or add --offline"));
@@ -166,11 +167,11 @@ record ObservationReader(Paths paths, Duration limit) {
         }
     }
 
-    /** The reply; empty if the daemon is absent, hangs, or is too old for the question. */
-    private <Q, R, E, T> Optional<T> ask(String daemon, Protocol<Q, R, E> protocol, Q query, Class<T> type) {
+    /** The reply; empty if the daemon is absent, hangs, or declines. */
+    private <R, A extends R> Optional<A> ask(String daemon, Protocol<?, R, ?> protocol, Asks<A> query) {
         try (var client = FrameClient.local(StatusSocket.of(paths, daemon), protocol, Hello.of(PROGRAM),
                 FrameClient.Listener.none(), limit)) {
-            return Optional.of(client.call(query, limit)).filter(type::isInstance).map(type::cast);
+            return Optional.of(client.ask(query, limit));
         } catch (IOException | RefusedException unanswered) {
             return Optional.empty();
         }

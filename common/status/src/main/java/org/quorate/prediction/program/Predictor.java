@@ -19,9 +19,9 @@ import org.quorate.prediction.Preview;
 import org.quorate.prediction.Question;
 import org.quorate.prediction.Risks;
 import org.quorate.prediction.model.ServiceModel;
+import org.quorate.protocol.ccs.DraftProbe;
 import org.quorate.system.Paths;
 import org.quorate.votes.QuorumModel;
-import org.quorate.wire.internal.DraftProbe;
 
 /** {@code what-if SECONDS [MODE]}: the other end of {@link PredictorProcess}. SECONDS is each daemon's time. */
 public final class Predictor {

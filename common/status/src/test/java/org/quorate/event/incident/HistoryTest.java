@@ -16,8 +16,8 @@ import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.Trace;
+import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.testing.Sample;
-import org.quorate.wire.internal.NodeEvents;
 
 /** An event is written as its second, the nodes that see it, and its words. Nodes have one letter. */
 class HistoryTest {

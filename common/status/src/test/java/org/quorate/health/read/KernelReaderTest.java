@@ -10,11 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Role;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Role;
-import org.quorate.wire.internal.KernelStatus.Wait;
 
 class KernelReaderTest {
     private Paths paths;

@@ -11,8 +11,8 @@ import org.quorate.fencing.HoldOff;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.MethodTime;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.MethodTime;
 
 /** An action for the shell to carry out: each once, in the order given. */
 public sealed interface FenceEffect {

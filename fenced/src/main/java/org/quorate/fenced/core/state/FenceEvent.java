@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
-import org.quorate.wire.internal.MethodTime;
+import org.quorate.protocol.fence.MethodTime;
 
 /**
  * An event for the fence domain. An event carries all that is needed to decide; nothing is looked up. An {@code ask} is

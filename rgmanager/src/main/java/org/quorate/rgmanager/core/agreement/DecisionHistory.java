@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.TypedDecision;
+import org.quorate.protocol.rgmanager.TypedDecision;
 
 /**
  * The last decisions about each service. Managers tell each other, so that a decision outlives the node that took it;

@@ -8,11 +8,11 @@ import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Stamp;
 import org.quorate.rgmanager.core.plan.PlanCall;
-import org.quorate.wire.internal.TypedDecision;
 import org.quorate.wire.peer.Digest;
 
 /** An ordered message between rgmanagers, delivered within one epoch. */

@@ -9,10 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.Victim;
-import org.quorate.wire.internal.Keepers;
 
 /** The managers and victims of the current epoch, with the changes reported since. */
 public final class ManagerMembers {

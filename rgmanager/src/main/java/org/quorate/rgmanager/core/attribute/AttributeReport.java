@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.List;
 import java.util.Objects;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /**
  * A manager's table, as it reports it when an epoch begins.

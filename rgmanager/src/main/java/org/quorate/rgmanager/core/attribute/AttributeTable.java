@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.Keepers;
 
 /**
  * The node attributes. Equal on all members that have heard the same.

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /**
  * The rule that says whether the managers of an epoch have every confirmed stored value among them. The model in

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.Sighting;
+import org.quorate.protocol.rgmanager.Sighting;
 
 /**
  * The {@link Sighting}s in a table of attributes: at most one result of a probe and one failed start for each service

@@ -2,7 +2,7 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /**
  * The managers of an agreement on their way to becoming the keepers. Each stores the newest values, and then one asks

@@ -2,6 +2,8 @@ package org.quorate.rgmanager.core.lifecycle;
 
 import java.util.List;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -9,8 +11,6 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
 
 /** The daemons that this manager waits for. cmand asks for them, and decides what becomes of a silent one. */
 public final class ManagerWaits {

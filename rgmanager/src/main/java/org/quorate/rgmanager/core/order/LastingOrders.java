@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts.PastFailure;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
@@ -24,7 +25,6 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.wire.internal.ServiceFacts.PastFailure;
 
 /** The requests that make orders independent of {@code keep_orders}, of a node's pause, and of names. */
 record LastingOrders(CoreContext context, RequestRouter router, Answers answers, OrderWrites writes) {

@@ -4,6 +4,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -26,7 +27,6 @@ import org.quorate.rgmanager.core.worker.DemandedChecks;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wording.Phrase;
 
 /** The {@link OrderCall}s that the group delivers: what every member does about one, and the answer of one member. */

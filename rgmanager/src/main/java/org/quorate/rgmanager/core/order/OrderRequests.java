@@ -5,6 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
@@ -23,7 +24,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wording.Phrase;
 
 /** The {@link ServiceOrder}s of clients on this node. Each is checked here, and then sent to all managers. */

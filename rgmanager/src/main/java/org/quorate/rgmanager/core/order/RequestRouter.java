@@ -20,9 +20,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.quorate.cli.ShortList;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
@@ -46,7 +48,6 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.wire.Cbor;
-import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wording.Phrase;
 
 /** Clients on this node and managers of other members: what they ask for, and their answers. */
@@ -177,8 +178,9 @@ public final class RequestRouter {
                 await(client, request, context.members().epoch());
                 context.tell(new GroupMessage.LockStarts(locked));
             }
-            case RgRequest.EffectQuery _ ->
-                    throw new AssertionError("LocalRequests answers this request by a prediction");
+            case RgRequest.EffectQuery _, RgRequest.FactsQuery _, RgRequest.ResourcesQuery _, RgRequest.LimitsQuery _,
+                    RgRequest.ValueQuery _, RgRequest.SetValue _, ServiceOrder _ ->
+                    throw new AssertionError("LocalRequests deals with this request itself");
             case RgRequest.Act act when !ready -> answer(client, notReady());
             case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())
                     && act.request() != DISABLE -> reply(client, act, new Answer(ServiceResult.INVALID, 0,

@@ -11,13 +11,13 @@ import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.probe.Probes;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.wire.internal.Sighting;
 
 /** The probes that precede an administrator's request, and the refusals that follow from them. */
 record TakingCharge(CoreContext context, Probes probes) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.OrderNames;
@@ -14,7 +15,6 @@ import org.quorate.rgmanager.core.domain.Score;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Sighting;
 import org.quorate.wording.Phrase;
 
 /** The cluster state that a request may read. All of it may have changed at the next step. */

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.ProbeExemption;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
+import org.quorate.protocol.rgmanager.Sighting.Kind;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.Sighting.Credence;
-import org.quorate.wire.internal.Sighting.Kind;
 
 /**
  * The consequences of one service's {@link Sighting}s for its starts. Only an identified copy can keep the service

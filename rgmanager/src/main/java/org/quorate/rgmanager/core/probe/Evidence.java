@@ -2,10 +2,10 @@ package org.quorate.rgmanager.core.probe;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
 import org.quorate.rgmanager.core.part.Identity.Match;
 import org.quorate.rgmanager.core.part.PartNames;
 import org.quorate.rgmanager.core.probe.Reading.State;
-import org.quorate.wire.internal.Sighting.Credence;
 
 /** The weight of each of this node's readings of one service. */
 record Evidence(ProbeScope scope, Credibility credibility, Identities identities, List<Reading> readings) {

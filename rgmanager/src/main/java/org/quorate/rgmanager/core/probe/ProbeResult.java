@@ -1,7 +1,7 @@
 package org.quorate.rgmanager.core.probe;
 
 import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
-import static org.quorate.wire.internal.Sighting.UNANSWERED;
+import static org.quorate.protocol.rgmanager.Sighting.UNANSWERED;
 
 import java.util.Comparator;
 import java.util.List;
@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
+import org.quorate.protocol.rgmanager.Sighting.Kind;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.probe.Reading.State;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.Sighting.Credence;
-import org.quorate.wire.internal.Sighting.Kind;
 
 /** The {@link Sighting} that follows from this node's readings of one service. */
 record ProbeResult(ProbeScope scope, Evidence evidence) {

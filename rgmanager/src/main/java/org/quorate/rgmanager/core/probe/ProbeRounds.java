@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probe;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Probed;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
@@ -18,7 +19,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Sighting.Credence;
 
 /**
  * Probes by all members. Each publishes its sightings before it says that it is done, so all are known when a round

@@ -18,6 +18,8 @@ import java.util.SequencedSet;
 import java.util.function.Predicate;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
 import org.quorate.rgmanager.core.agreement.Intent;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.part.PartNames;
@@ -28,8 +30,6 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.Sighting.Credence;
 
 /** The probes that nobody has asked for. A budget keeps their cost the same however many services there are. */
 final class ProbeSchedule {

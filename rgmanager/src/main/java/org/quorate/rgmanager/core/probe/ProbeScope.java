@@ -7,6 +7,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.ProbePurpose;
 import org.quorate.rgmanager.core.part.Disk;
 import org.quorate.rgmanager.core.part.Part;
@@ -17,7 +18,6 @@ import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.Sighting;
 
 /** The resources of one service that this node probes, by one configuration. */
 record ProbeScope(CoreContext context, ServiceConfiguration by, ServiceName service, ProbePurpose purpose) {

@@ -8,6 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.Sighting.Credence;
+import org.quorate.protocol.rgmanager.Sighting.Kind;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.Sightings;
@@ -23,9 +26,6 @@ import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.Sighting.Credence;
-import org.quorate.wire.internal.Sighting.Kind;
 
 /** The beginning and the end of each {@link Sighting}. */
 public final class SightingWrites {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.AttributeTable;
@@ -17,7 +18,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Keepers;
 
 /** The copies of the stored attributes on the managers' disks: who has which, and who becomes a keeper. */
 public final class AttributeStorage {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
@@ -19,7 +20,6 @@ import org.quorate.rgmanager.core.state.Decisions;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DecisionKind;
 
 /** Decides when one service gets its next plan, and with which goal. It acts only on the coordinating manager. */
 final class Coordinator {

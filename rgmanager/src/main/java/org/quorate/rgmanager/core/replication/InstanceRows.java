@@ -12,6 +12,7 @@ import org.quorate.agents.OcfName;
 import org.quorate.config.postgres.Holdings;
 import org.quorate.config.postgres.WatermarkDate;
 import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
@@ -21,7 +22,6 @@ import org.quorate.rgmanager.core.rule.OcfRule;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Phrase;
 
 /** The instances of one service as people and agents see them. */

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
@@ -31,7 +32,6 @@ import org.quorate.rgmanager.core.tracking.Watchlist;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** All services with instances on this manager: the entry to this package. */
 public final class Replication {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.domain.FailoverDomain;
 import org.quorate.rgmanager.core.placement.Target;
@@ -27,7 +28,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.tree.Threshold;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.StartBlocker;
-import org.quorate.wire.internal.TypedDecision;
 import org.quorate.wording.Phrase;
 
 /** Why a service is where it is, for those who ask. */

@@ -3,7 +3,13 @@ package org.quorate.rgmanager.core.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.ServiceFacts;
+import org.quorate.protocol.rgmanager.ServiceFacts.PastFailure;
+import org.quorate.protocol.rgmanager.ServiceFacts.Reason;
+import org.quorate.protocol.rgmanager.ServiceFacts.Wait;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;
@@ -12,12 +18,6 @@ import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.replication.Replication;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.internal.ServiceFacts.PastFailure;
-import org.quorate.wire.internal.ServiceFacts.Reason;
-import org.quorate.wire.internal.ServiceFacts.Wait;
-import org.quorate.wire.internal.Sighting;
-import org.quorate.wire.internal.WalkNote;
 
 /** The typed facts from which the verdict judges the services. */
 public final class Facts {

@@ -2,6 +2,8 @@ package org.quorate.rgmanager.core.report;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.ResourceFact;
+import org.quorate.protocol.rgmanager.ResourceFact.State;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -9,8 +11,6 @@ import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wire.internal.ResourceFact;
-import org.quorate.wire.internal.ResourceFact.State;
 
 /** The resources of all services, with the states of those that this node holds. */
 public record ResourceFacts(CoreContext context, Workers workers) {

@@ -4,6 +4,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
@@ -11,7 +12,6 @@ import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
-import org.quorate.wire.internal.OrderFacts;
 
 /** Reads the {@link OrderFacts} from the state that all managers share. */
 record StandingOrders(CoreContext context) {

@@ -10,13 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.policy.RecoveryChoice;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.DecisionKind;
 
 /** The steps of a status check, and of the recovery if it fails. */
 final class Checking {

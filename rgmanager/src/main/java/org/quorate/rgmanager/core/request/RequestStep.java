@@ -6,12 +6,12 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.traversal.TraversalResult;
-import org.quorate.wire.internal.DecisionKind;
 
 /** The next step of a request, with its continuation; {@code StepRunner} interprets it. */
 public sealed interface RequestStep {

@@ -1,13 +1,13 @@
 package org.quorate.rgmanager.core.request;
 
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.TreeNode;
-import org.quorate.wire.internal.DecisionKind;
 import org.quorate.wording.Phrase;
 
 /** The steps that restart one resource, with those nested in it. The record and the locks stay as they are. */

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.DecisionHistory;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.Intent;
@@ -37,7 +38,6 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.tracking.NodeLoads;
 import org.quorate.rgmanager.core.tracking.ServiceChanges;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Sighting;
 
 /** The state that all parts of the core share, and the effects of the current event. */
 public final class CoreContext implements MasterView {

@@ -12,14 +12,14 @@ import static org.quorate.protocol.rgmanager.ServiceState.STOPPING;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.request.RefusalReasons;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
-import org.quorate.wire.internal.DecisionKind;
-import org.quorate.wire.internal.TypedDecision;
 import org.quorate.wording.Phrase;
 
 /** Records decisions about services for {@code clustat --why} and the verdict. Nothing is decided by it. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.config.postgres.Holdings;
 import org.quorate.config.postgres.InstanceOrder;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.ForcedStart;
@@ -23,7 +24,6 @@ import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.policy.Promotion;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
-import org.quorate.wire.internal.Sighting;
 
 /**
  * The shared state from which a prediction starts. Any user may read it, so it has no text of an agent

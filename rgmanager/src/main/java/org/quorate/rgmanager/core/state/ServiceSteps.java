@@ -16,11 +16,11 @@ import org.quorate.protocol.cman.Departure;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.Victim;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.wire.internal.DecisionKind;
-import org.quorate.wire.internal.TypedDecision;
 import org.quorate.wording.Wording;
 
 /** The steps of services for the record of events. Managers that have heard the same give equal events. */

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.event.ClusterEvent;
+import org.quorate.protocol.cman.Keepers;
+import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -18,9 +21,6 @@ import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.Keepers;
-import org.quorate.wire.internal.ResourceFact;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Wording;
 
 /** An action for the shell to carry out: each once, in the order given. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
@@ -16,7 +17,6 @@ import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
-import org.quorate.wire.internal.Keepers;
 
 /** An input to rgmanager's core. */
 public sealed interface ServicesEvent {

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.DecisionKind;
-import org.quorate.wire.internal.TypedDecision;
+import org.quorate.protocol.rgmanager.TypedDecision;
 
 class DecisionHistoryTest {
     private static final long FIRST_SEED = Long.getLong("quorate.first", 0);

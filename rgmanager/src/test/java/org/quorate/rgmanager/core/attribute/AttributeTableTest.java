@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.wire.internal.Keepers;
+import org.quorate.protocol.cman.Keepers;
 
 /** The merge of tables at the start of an epoch, and when it may be trusted. */
 class AttributeTableTest {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.Keepers;
 
 /** Which copy the managers go on with after forced starts, and when only an administrator can say. */
 class RivalsTest {

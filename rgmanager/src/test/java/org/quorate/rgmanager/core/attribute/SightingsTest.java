@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.wire.internal.Sighting;
+import org.quorate.protocol.rgmanager.Sighting;
 
 class SightingsTest {
     @Test

@@ -19,11 +19,11 @@ import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.RecordNumber;
 import org.quorate.simulation.configuration.ConfigurationFiles.Found;
 import org.quorate.simulation.daemon.CmanLink;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.RecordNumber;
 
 /** ccsd: its core, on a simulated disk, with its links to the other nodes and to cmand. */
 final class Ccsd {

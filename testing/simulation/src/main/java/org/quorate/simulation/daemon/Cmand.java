@@ -30,6 +30,9 @@ import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Member;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.cman.WatchedDaemon;
+import org.quorate.protocol.pulse.Pulse;
+import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.simulation.network.GroupMember;
 import org.quorate.simulation.network.View;
 import org.quorate.simulation.world.LocalConnection;
@@ -38,9 +41,6 @@ import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.World;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.pulse.Pulse;
-import org.quorate.wire.pulse.PulseQuestion;
-import org.quorate.wire.pulse.WatchedDaemon;
 
 /** cmand: the membership core on the simulated group transport. */
 public final class Cmand implements GroupMember.Listener {

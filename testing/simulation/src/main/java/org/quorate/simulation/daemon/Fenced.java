@@ -23,15 +23,15 @@ import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.FencingBegun;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
+import org.quorate.protocol.cman.UnheardNode;
 import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.MethodTime;
+import org.quorate.protocol.pulse.Pulse;
 import org.quorate.simulation.world.Machine;
 import org.quorate.simulation.world.SimulatedProcess;
-import org.quorate.wire.internal.FencingBegun;
-import org.quorate.wire.internal.MethodTime;
-import org.quorate.wire.internal.UnheardNode;
-import org.quorate.wire.pulse.Pulse;
 
 /** fenced: the fence domain core with agents that use simulated power switches. */
 final class Fenced {

@@ -5,13 +5,13 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.QuorumDiskConfig;
 import org.quorate.protocol.cman.CmanEvent;
 import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.DiskGroups;
 import org.quorate.qdisk.core.QdiskEffect;
 import org.quorate.qdisk.core.QdiskEvent;
 import org.quorate.qdisk.core.QuorumDisk;
 import org.quorate.simulation.world.SimulatedProcess;
 import org.quorate.simulation.world.WorldEvent;
 import org.quorate.time.Moment;
-import org.quorate.wire.internal.DiskGroups;
 
 /** qdiskd: the quorum disk's core on the simulated disk. */
 final class Qdiskd {

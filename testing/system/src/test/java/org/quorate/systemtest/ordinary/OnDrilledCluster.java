@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Output;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.rgmanager.AttributeFile;
 import org.quorate.systemtest.kit.BladeReboot;
 import org.quorate.systemtest.kit.BladeSsh;
@@ -19,7 +20,6 @@ import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.OutageMeter;
 import org.quorate.walk.Journal;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 
 /** A cluster with ssh, whose service runs on node1 at the beginning of each test. */
 abstract class OnDrilledCluster extends OneCluster {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Exclusion;
 
 /** {@code cman_tool kill}, {@code expected} and {@code votes}. */
 public final class Changes {

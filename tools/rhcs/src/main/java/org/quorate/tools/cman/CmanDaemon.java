@@ -7,17 +7,19 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.quorate.protocol.LocalDaemon;
 import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanEvent;
+import org.quorate.protocol.cman.CmanProtocol;
+import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.FrameClient.Listener;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Exclusion;
-import org.quorate.wire.internal.InternalClient;
 import org.quorate.wire.server.StatusSocket;
 
 /** The cmand of this node, as {@code cman_tool} finds it, waits for it, and waits for it to go. */
@@ -63,9 +65,10 @@ public final class CmanDaemon {
         }
     }
 
-    /** What an override risks at this stage; empty if nothing, or if cmand is too old to tell. */
+    /** What an override risks at this stage; empty if nothing. */
     public Optional<Exclusion> exclusion(Exclusion.Stage stage) throws IOException, RefusedException {
-        return new InternalClient(StatusSocket.of(paths, "cmand"), PROGRAM).exclusions().of(stage);
+        return new LocalDaemon<>(StatusSocket.of(paths, "cmand"), CmanProtocol.LOCAL, PROGRAM)
+                .ask(new CmanRequest.ExclusionsQuery()).flatMap(all -> all.of(stage));
     }
 
     /** Why it cannot be spoken to. */

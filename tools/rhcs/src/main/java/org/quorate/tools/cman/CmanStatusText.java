@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.MemberState;
-import org.quorate.wire.internal.Exclusion;
 
 /** The output of {@code cman_tool status}, exact to the trailing space: scripts read it. */
 public final class CmanStatusText {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.quorate.protocol.ccs.CcsClient;
+import org.quorate.protocol.cman.Exclusion;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Exclusion;
 
 /** {@code cman_tool join}: starts the daemon with what was asked for and waits until it answers. */
 public final class Join {

@@ -10,10 +10,10 @@ import org.quorate.prediction.Scenario;
 import org.quorate.protocol.cman.CmanClient;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.Keepers;
 import org.quorate.protocol.cman.Member;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.Keepers;
 
 /** The warning that {@code cman_tool leave} prints if the other members would lose quorum. */
 public final class LeaveWarning {

@@ -9,6 +9,7 @@ import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.system.Paths;
+import org.quorate.wire.Asks;
 import org.quorate.wire.RefusedException;
 
 /** The fencing commands' connection to cmand. */
@@ -40,12 +41,12 @@ public final class Cman implements Closeable {
 
     /** The state of the cluster as this node sees it. */
     public CmanReply.Status status() throws IOException {
-        return (CmanReply.Status) ask(new CmanRequest.StatusQuery());
+        return ask(new CmanRequest.StatusQuery());
     }
 
     /** All configured nodes. */
     public CmanReply.Nodes nodes() throws IOException {
-        return (CmanReply.Nodes) ask(new CmanRequest.NodesQuery());
+        return ask(new CmanRequest.NodesQuery());
     }
 
     /** A node was cut off by hand; failures up to this epoch are settled. */
@@ -53,7 +54,7 @@ public final class Cman implements Closeable {
         ask(new CmanRequest.ReportFenced(node, through, "external"));
     }
 
-    private CmanReply ask(CmanRequest request) throws IOException {
+    private <A extends CmanReply> A ask(Asks<A> request) throws IOException {
         try {
             return cmand.ask(request);
         } catch (RefusedException refused) {

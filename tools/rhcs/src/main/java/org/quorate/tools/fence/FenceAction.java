@@ -17,9 +17,9 @@ import org.quorate.fencing.FenceAgentProcess;
 import org.quorate.fencing.MethodRun;
 import org.quorate.fencing.TestReport;
 import org.quorate.margin.report.PeakReports;
+import org.quorate.protocol.fence.FenceRequest;
+import org.quorate.protocol.fence.MethodTime;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.MethodTime;
 
 /**
  * Runs one node's fence agents for fence_node.
@@ -134,7 +134,7 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
     public void reportTime(Paths paths, Hit hit, boolean knownRunning) {
         String method = node.methods().get(hit.method()).fingerprint();
         hit.run().took(knownRunning).ifPresent(took -> TestReport.tell(paths, "fence_node",
-                new InternalRequest.FencingTimed(new MethodTime(node.name(), method, took.toMillis()))));
+                new FenceRequest.FencingTimed(new MethodTime(node.name(), method, took.toMillis()))));
         PeakReports.sendNow(paths, "fence_node", hit.run().times());
     }
 

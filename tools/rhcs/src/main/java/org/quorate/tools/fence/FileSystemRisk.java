@@ -3,8 +3,8 @@ package org.quorate.tools.fence;
 import java.util.Optional;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
-import org.quorate.wire.internal.KernelStatusFile;
 
 /** The warning before a person confirms that a node is off, in a cluster that uses the kernel's lock manager. */
 public final class FileSystemRisk {

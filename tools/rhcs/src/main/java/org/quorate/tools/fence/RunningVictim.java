@@ -2,11 +2,12 @@ package org.quorate.tools.fence;
 
 import java.io.IOException;
 import org.quorate.fencing.Disproof;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.fence.FenceProtocol;
+import org.quorate.protocol.fence.FenceReply;
+import org.quorate.protocol.fence.FenceRequest;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The evidence of this node's fenced that a victim's old cmand still answers. */
 public record RunningVictim(Paths paths, String program, String node) implements Disproof.Witness {
@@ -14,8 +15,8 @@ public record RunningVictim(Paths paths, String program, String node) implements
     @Override
     public boolean stillRuns() {
         try {
-            return fenced().ask(new InternalRequest.VictimQuery(node))
-                    .filter(new InternalReply.VictimRuns(true)::equals).isPresent();
+            return fenced().ask(new FenceRequest.VictimQuery(node))
+                    .filter(new FenceReply.VictimRuns(true)::equals).isPresent();
         } catch (IOException | RefusedException absent) {
             return false;
         }
@@ -23,10 +24,10 @@ public record RunningVictim(Paths paths, String program, String node) implements
 
     /** Has fenced ignore the evidence, for the node's present failure. */
     public void overrule() throws IOException, RefusedException {
-        fenced().ask(new InternalRequest.IgnoreAnswers(node));
+        fenced().ask(new FenceRequest.IgnoreAnswers(node));
     }
 
-    private InternalClient fenced() {
-        return new InternalClient(paths.socket("fenced"), program);
+    private LocalDaemon<FenceReply> fenced() {
+        return new LocalDaemon<>(paths.socket("fenced"), FenceProtocol.LOCAL, program);
     }
 }

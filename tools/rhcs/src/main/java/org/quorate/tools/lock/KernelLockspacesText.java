@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Role;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
 import org.quorate.tools.cli.Printf;
 import org.quorate.tools.cli.Table;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Role;
-import org.quorate.wire.internal.KernelStatus.Wait;
 
 /**
  * The entries of {@code dlm_tool ls} for the kernel's lockspaces. Each ends with lines that RHCS does not have.

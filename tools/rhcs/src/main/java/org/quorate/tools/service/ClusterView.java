@@ -98,8 +98,8 @@ public record ClusterView(CmanReply.Status status, List<Node> members, Optional<
             return withoutServices(status, nodes, away instanceof SocketTimeoutException);
         }
         try (rgmanager) {
-            var services = (RgReply.Services) rgmanager.call(new RgRequest.ServicesQuery(), ANSWER);
-            var managers = services.ready() ? (RgReply.Managers) rgmanager.call(new RgRequest.ManagersQuery(), ANSWER)
+            var services = rgmanager.ask(new RgRequest.ServicesQuery(), ANSWER);
+            var managers = services.ready() ? rgmanager.ask(new RgRequest.ManagersQuery(), ANSWER)
                     : new RgReply.Managers(List.of(), 0);
             var instances = rgmanager.call(new RgRequest.InstancesQuery(), ANSWER) instanceof RgReply.Instances(var all)
                     ? all : List.<Instance>of();

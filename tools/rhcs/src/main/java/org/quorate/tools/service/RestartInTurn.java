@@ -12,8 +12,8 @@ import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.prediction.Plan;
 import org.quorate.protocol.rgmanager.InstanceState;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.time.Clock;
-import org.quorate.wire.internal.ServiceFacts;
 
 /**
  * Restarts the instances of a service one at a time, the primary last. Each step waits until the service is as

@@ -14,7 +14,6 @@ import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.WaitReporter;
-import org.quorate.wire.RefusedException;
 
 /** The option {@code --wait} of clusvcadm and ccs_tool, with its time limit. */
 public record SettleWait(Duration limit) {
@@ -59,7 +58,7 @@ public record SettleWait(Duration limit) {
     @FunctionalInterface
     public interface Call {
         /** Tells {@code waiting} what is still going on. */
-        RgReply.Ended await(OrderClient client, Consumer<String> waiting) throws IOException, RefusedException;
+        RgReply.Ended await(OrderClient client, Consumer<String> waiting) throws IOException;
     }
 
     /** Waits, and says meanwhile what is going on. */
@@ -67,8 +66,6 @@ public record SettleWait(Duration limit) {
         var reason = new AtomicReference<>("");
         try (var _ = WaitReporter.start(program, err, reason::get)) {
             return call.await(new OrderClient(paths, program), reason::set);
-        } catch (RefusedException tooOld) {
-            return new RgReply.Ended(ServiceResult.INVALID, 0, tooOld.getMessage());
         } catch (IOException missing) {
             throw new IOException("cannot wait for the cluster to settle: " + (Errno.isDenied(missing)
                     ? "only root may do that" : "cmand or rgmanager does not answer on this node"), missing);

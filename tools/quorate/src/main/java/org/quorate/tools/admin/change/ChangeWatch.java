@@ -4,6 +4,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.Touched;
@@ -12,9 +16,6 @@ import org.quorate.time.Clock;
 import org.quorate.time.Moment;
 import org.quorate.tools.service.SettleWait;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The wait for the services that a change touches, from the moment at which it began. */
 public record ChangeWatch(Paths paths, SettleWait settle, Touched touched, Moment began) implements ChangeRun.Watch {
@@ -71,9 +72,9 @@ public record ChangeWatch(Paths paths, SettleWait settle, Touched touched, Momen
     private RgReply.Ended ask(String member) {
         var unknown = new RgReply.Ended(ServiceResult.NO_NODE, 0, "ccsd does not answer");
         try {
-            return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.ChangeQuery(member, touched, age().toMillis()))
-                    .map(reply -> ((InternalReply.ChangeState) reply).ended()).orElse(unknown);
+            return new LocalDaemon<>(paths.socket("ccsd"), CcsProtocol.LOCAL, ActiveConfig.PROGRAM)
+                    .ask(new MemberRequest.ChangeQuery(member, touched, age().toMillis()))
+                    .map(MemberReply.ChangeState::ended).orElse(unknown);
         } catch (IOException | RefusedException silent) {
             return unknown;
         }

@@ -16,6 +16,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.DraftTest;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.ccs.ChangedSettings;
@@ -24,7 +25,6 @@ import org.quorate.tools.ccs.Login;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.tools.service.BusyServices;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DraftTest;
 
 /**
  * A draft as the next version of cluster.conf.

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.prediction.Plan;
 import org.quorate.protocol.rgmanager.ServiceChange;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.tools.ccs.UpdateEffect;
 import org.quorate.tools.ccs.UpdateScope;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.ServiceFacts;
-import org.quorate.wire.internal.Sighting;
 import org.quorate.wording.Wording;
 
 /** The effect of a valid draft on the running cluster: the members test it, and the predictor uses their results. */

@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.DraftProbe;
+import org.quorate.protocol.ccs.DraftTest;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.DraftProbe;
-import org.quorate.wire.internal.DraftTest;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** The results of the members' readiness tests for a draft. */
 record DraftFaults(List<DraftTest> members) {
@@ -34,9 +34,9 @@ record DraftFaults(List<DraftTest> members) {
                 .filter(one -> status.is(one, ServiceState.STARTED) && !one.partial() && !one.frozen())
                 .collect(Collectors.toMap(ClusterStatus.Service::name, ClusterStatus.Service::owner));
         try {
-            return new InternalClient(paths.socket("ccsd"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.TestDraft(draft, owners), LIMIT)
-                    .map(reply -> new DraftFaults(((InternalReply.DraftTests) reply).members())).orElse(NONE);
+            return new LocalDaemon<>(paths.socket("ccsd"), CcsProtocol.LOCAL, ActiveConfig.PROGRAM)
+                    .ask(new MemberRequest.TestDraft(draft, owners), LIMIT)
+                    .map(reply -> new DraftFaults(reply.members())).orElse(NONE);
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);
         }

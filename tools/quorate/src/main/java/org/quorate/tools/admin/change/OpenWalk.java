@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 
 /** The objection to a change that crosses an open drill or patch, and the ownership of that walk's drain. */
 public record OpenWalk(Paths paths) {

@@ -8,11 +8,15 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.health.AbsentPeer;
 import org.quorate.prediction.Plan;
+import org.quorate.protocol.LocalDaemon;
 import org.quorate.protocol.cman.CmanClient;
+import org.quorate.protocol.rgmanager.AttributeClient;
 import org.quorate.protocol.rgmanager.OrderClient;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.WaitReporter;
@@ -21,12 +25,6 @@ import org.quorate.tools.service.ServiceWait;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.AttributeClient;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.OrderFacts;
-import org.quorate.wire.internal.ServiceFacts;
 import org.quorate.wording.Wording;
 
 /** Requests and orders to this node's rgmanager. One that does not succeed is an {@link IOException}. */
@@ -89,8 +87,7 @@ public record Orders(Paths paths, ClusterConfig config) {
         }
         RgReply.Ended ended;
         try (call) {
-            var lasting = askLasting(act, progress);
-            ended = lasting.isPresent() ? lasting.get() : call.ask(act, System.err);
+            ended = ServiceOrder.Lasting.takes(act.request()) ? askLasting(act) : call.ask(act, System.err);
         } catch (IOException gone) {
             throw new IOException("rgmanager took the request and gave no result; 'quorate status' shows whether it"
                     + " was carried out", gone);
@@ -101,20 +98,10 @@ public record Orders(Paths paths, ClusterConfig config) {
         return ended;
     }
 
-    /** Empty if the request has no lasting form, or rgmanager is too old for that. */
-    private Optional<RgReply.Ended> askLasting(RgRequest.Act act, PrintWriter progress) throws IOException {
-        if (!ServiceOrder.Lasting.takes(act.request())) {
-            return Optional.empty();
-        }
+    private RgReply.Ended askLasting(RgRequest.Act act) throws IOException {
         try (var _ = WaitReporter.start(ActiveConfig.PROGRAM, System.err,
                 () -> ServiceWait.reason(paths, act.service(), Wording.QUORATE))) {
-            return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.Lasting(act)));
-        } catch (RefusedException tooOld) {
-            if (!config.rm().keepOrders()) {
-                progress.println("Warning: rgmanager on this node is of an older release, so the order ends when all"
-                        + " nodes stop; give it again after the upgrade");
-            }
-            return Optional.empty();
+            return new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.Lasting(act));
         }
     }
 
@@ -123,8 +110,6 @@ public record Orders(Paths paths, ClusterConfig config) {
         RgReply.Ended ended;
         try (var _ = WaitReporter.atTerminal(() -> "the members are carrying out the order")) {
             ended = new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
-        } catch (RefusedException tooOld) {
-            throw new IOException(tooOld.getMessage(), tooOld);
         } catch (IOException missing) {
             throw silent(missing);
         }
@@ -154,9 +139,9 @@ public record Orders(Paths paths, ClusterConfig config) {
 
     ServiceFacts facts() throws IOException {
         try {
-            return new InternalClient(paths.socket("rgmanager"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.FactsQuery(), ActiveConfig.DAEMON_LIMIT)
-                    .map(reply -> ((InternalReply.Facts) reply).facts()).orElse(ServiceFacts.NONE);
+            return new LocalDaemon<>(paths.socket("rgmanager"), RgProtocol.LOCAL, ActiveConfig.PROGRAM)
+                    .ask(new RgRequest.FactsQuery(), ActiveConfig.DAEMON_LIMIT)
+                    .map(RgReply.Facts::facts).orElse(ServiceFacts.NONE);
         } catch (IOException | RefusedException missing) {
             throw silent(missing);
         }

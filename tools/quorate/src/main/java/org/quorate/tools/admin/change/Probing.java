@@ -12,7 +12,6 @@ import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.cli.WaitReporter;
-import org.quorate.wire.RefusedException;
 
 /** The probes of all members that a command asks for, so that it judges the machines as they are now. */
 public record Probing(Paths paths) {
@@ -84,8 +83,6 @@ public record Probing(Paths paths) {
                 ? "the members are looking for resources that were started by hand"
                 : "the members are checking their services")) {
             return new OrderClient(paths, ActiveConfig.PROGRAM).give(order);
-        } catch (RefusedException tooOld) {
-            return new RgReply.Ended(ServiceResult.WARNING, 0, tooOld.getMessage());
         } catch (IOException missing) {
             return new RgReply.Ended(ServiceResult.WARNING, 0, "rgmanager does not answer on this node");
         }

@@ -2,22 +2,23 @@ package org.quorate.tools.admin.change;
 
 import java.io.IOException;
 import java.util.List;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.cman.CmanProtocol;
+import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.cman.CmanRequest;
+import org.quorate.protocol.cman.SilentDaemon;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.pulse.SilentDaemon;
 
 /** The objection to a change while a daemon is silent: a service that waits for it would have its node fenced. */
 record SilentNodes(List<SilentDaemon> silent) {
     /** Asks cmand. Without one, the change itself says what is missing. */
     static SilentNodes read(Paths paths) {
         try {
-            return new SilentNodes(new InternalClient(paths.socket("cmand"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.SilencesQuery(), ActiveConfig.DAEMON_LIMIT)
-                    .map(reply -> ((InternalReply.Silences) reply).all()).orElse(List.of()));
+            return new SilentNodes(new LocalDaemon<>(paths.socket("cmand"), CmanProtocol.LOCAL, ActiveConfig.PROGRAM)
+                    .ask(new CmanRequest.SilencesQuery(), ActiveConfig.DAEMON_LIMIT)
+                    .map(CmanReply.Silences::all).orElse(List.of()));
         } catch (IOException | RefusedException absent) {
             return new SilentNodes(List.of());
         }

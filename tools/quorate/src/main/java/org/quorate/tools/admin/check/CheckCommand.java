@@ -6,14 +6,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Probing;
 import org.quorate.tools.cli.Display;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -84,8 +85,9 @@ public final class CheckCommand implements Callable<Integer> {
             throw new IOException("only root may test the fence devices; run it as root, or without --now");
         }
         try (var _ = WaitReporter.atTerminal(() -> "the members are testing the fence devices")) {
-            return new InternalClient(socket, "quorate").ask(new InternalRequest.TestFencing(), FENCE_TEST_LIMIT)
-                    .map(reply -> ((InternalReply.Untested) reply).why())
+            return new LocalDaemon<>(socket, CcsProtocol.LOCAL, "quorate").ask(new MemberRequest.TestFencing(),
+                    FENCE_TEST_LIMIT)
+                    .map(MemberReply.Untested::why)
                     .orElse(Map.of(THIS_NODE, "its ccsd has ended"));
         } catch (IOException | RefusedException silent) {
             return Map.of(THIS_NODE, "its ccsd does not answer");

@@ -35,7 +35,6 @@ import org.quorate.tools.admin.remote.NodeDaemons;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeStates;
 import org.quorate.tools.admin.remote.NodeSteps;
-import org.quorate.wire.RefusedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -207,8 +206,6 @@ public abstract sealed class DaemonsCommand implements Callable<Integer> {
             try {
                 return Optional.of(new OrderClient(paths, ActiveConfig.PROGRAM).give(new ServiceOrder.ShutDown(ids)))
                         .filter(ended -> ended.result() != ServiceResult.SUCCESS).map(RgReply.Ended::why);
-            } catch (RefusedException tooOld) {
-                return Optional.of("rgmanager on this node is of an older release");
             } catch (IOException gone) {
                 // An rgmanager without services may exit before its answer has left.
                 return Optional.of("rgmanager does not answer on this node").filter(_ -> !includeSelf);

@@ -6,12 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.prediction.Plan;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.service.SettleWait;
-import org.quorate.wire.internal.OrderFacts;
 
 /** A service that cluster.conf no longer has, and that a pause, a failed stop or its agent has left running. */
 record RemovedService(ActiveConfig active, ServiceName name, SettleWait settling) {

@@ -12,6 +12,7 @@ import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.prediction.Plan;
 import org.quorate.protocol.rgmanager.InstanceState;
+import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -24,7 +25,6 @@ import org.quorate.tools.admin.change.Orders;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.service.RestartInTurn;
-import org.quorate.wire.internal.OrderFacts;
 
 /** The orders to one service of a quorate cluster, each with its prediction. */
 public final class ServiceOrders {

@@ -7,14 +7,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.MemberReply;
+import org.quorate.protocol.ccs.MemberRequest;
+import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.ResourceFact;
 import org.quorate.wire.server.StatusSocket;
 import org.quorate.wording.Wording;
 
@@ -26,9 +27,10 @@ record ResourceRows(List<ResourceFact> all) {
     /** There are none if the daemons do not tell; the verdict says why. */
     static ResourceRows read(Paths paths) {
         try {
-            return new ResourceRows(new InternalClient(StatusSocket.of(paths, "ccsd"), Wording.QUORATE.program())
-                    .ask(new InternalRequest.ResourcesQuery(), LIMIT)
-                    .map(reply -> ((InternalReply.Resources) reply).all()).orElse(List.of()));
+            return new ResourceRows(new LocalDaemon<>(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL,
+                    Wording.QUORATE.program())
+                    .ask(new MemberRequest.ResourcesQuery(), LIMIT)
+                    .map(MemberReply.Resources::all).orElse(List.of()));
         } catch (IOException | RefusedException silent) {
             return new ResourceRows(List.of());
         }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Paths;
 import org.quorate.system.PrivateLock;
 import org.quorate.time.Clock;
@@ -19,7 +20,6 @@ import org.quorate.walk.WalkProcesses;
 import org.quorate.walk.WalkStore;
 import org.quorate.wire.FrameClient;
 import org.quorate.wire.Hello;
-import org.quorate.wire.internal.WalkNote;
 import picocli.CommandLine.Command;
 
 /**

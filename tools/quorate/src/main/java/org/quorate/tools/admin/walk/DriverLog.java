@@ -8,13 +8,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.store.EventRecorder;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Table;
 import org.quorate.walk.Journal;
 import org.quorate.walk.WalkReport;
-import org.quorate.wire.internal.WalkNote;
 
 /** What the driver says: in its log, in the record of events, and to the commands that watch. */
 final class DriverLog implements Walk.Progress {

@@ -7,6 +7,9 @@ import java.util.TreeMap;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.read.StatusReader;
 import org.quorate.prediction.Prediction;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.ccs.CcsProtocol;
+import org.quorate.protocol.ccs.CcsRequest;
 import org.quorate.protocol.cman.MemberState;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
@@ -16,9 +19,6 @@ import org.quorate.tools.core.ResetEvent;
 import org.quorate.tools.core.ResetRules;
 import org.quorate.walk.WalkStep;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.InternalClient;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
 
 /** Reads from the daemons what a step must know that takes its node away. */
 record NodeReadings(StepContext context) {
@@ -62,9 +62,9 @@ record NodeReadings(StepContext context) {
     Boots boots() throws IOException {
         var boots = new TreeMap<String, String>();
         try {
-            new InternalClient(context.paths().socket("ccsd"), ActiveConfig.PROGRAM)
-                    .ask(new InternalRequest.ProbesQuery(ANSWER_LIMIT.toMillis())).stream()
-                    .flatMap(reply -> ((InternalReply.Probes) reply).members().stream())
+            new LocalDaemon<>(context.paths().socket("ccsd"), CcsProtocol.LOCAL, ActiveConfig.PROGRAM)
+                    .ask(new CcsRequest.ProbesQuery(ANSWER_LIMIT.toMillis())).stream()
+                    .flatMap(reply -> reply.members().stream())
                     .filter(one -> !one.boot().isEmpty()).forEach(one -> boots.put(one.node(), one.boot()));
         } catch (RefusedException refused) {
             throw new IOException(refused.getMessage(), refused);

@@ -3,12 +3,12 @@ package org.quorate.tools.admin.walk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.walk.WalkProcesses;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 
 /** Asks the node of a step for its part, through two of its attributes. The script {@code walk} answers there. */
 record NodeTurns(StepContext context) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.api.dlm.LockMode;
 import org.quorate.api.dlm.LockSession;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
-import org.quorate.wire.internal.WalkNote;
 
 /**
  * The right to write the journal and to take steps. It is a lock of the cluster, so it passes from a node that is cut

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.Boot;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -19,7 +20,6 @@ import org.quorate.walk.PastWalks;
 import org.quorate.walk.WalkProcesses;
 import org.quorate.walk.WalkStep.Kind;
 import org.quorate.walk.WalkStore;
-import org.quorate.wire.internal.WalkNote;
 
 /** Follows the open walk from a terminal. The walk does not depend on it. */
 final class Watcher {

@@ -11,6 +11,7 @@ import org.quorate.health.ProblemKind;
 import org.quorate.health.Remedy;
 import org.quorate.health.Severity;
 import org.quorate.proof.Provable;
+import org.quorate.protocol.ccs.Proof;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Names;
@@ -20,7 +21,6 @@ import org.quorate.walk.Journal;
 import org.quorate.walk.WalkMode;
 import org.quorate.walk.WalkStep;
 import org.quorate.walk.WalkStep.Kind;
-import org.quorate.wire.internal.Proof;
 
 /** The verdict of {@code quorate check}, without the warnings that a walk causes or is meant to end. */
 record Wellness(Paths paths, Journal journal) {

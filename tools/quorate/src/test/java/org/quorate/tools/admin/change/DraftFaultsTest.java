@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.wire.internal.DraftTest;
+import org.quorate.protocol.ccs.DraftTest;
 
 class DraftFaultsTest {
     @ParameterizedTest(name = "{4}")

@@ -16,16 +16,14 @@ import org.quorate.protocol.ccs.CcsEvent;
 import org.quorate.protocol.ccs.CcsProtocol;
 import org.quorate.protocol.ccs.CcsReply;
 import org.quorate.protocol.ccs.CcsRequest;
+import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
+import org.quorate.protocol.kernel.KernelReport;
+import org.quorate.protocol.kernel.KernelStatus;
+import org.quorate.protocol.kernel.KernelStatus.Wait;
+import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.wire.Hello;
 import org.quorate.wire.Refused;
-import org.quorate.wire.internal.InternalReply;
-import org.quorate.wire.internal.InternalRequest;
-import org.quorate.wire.internal.KernelReport;
-import org.quorate.wire.internal.KernelStatus;
-import org.quorate.wire.internal.KernelStatus.Wait;
-import org.quorate.wire.internal.KernelStatusFile;
-import org.quorate.wire.internal.MemberProbes;
 import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
@@ -52,14 +50,13 @@ class FrozenFilesTest implements FrameServer.Handler<CcsRequest, CcsReply, CcsEv
 
     @Override
     public void received(Session<CcsReply, CcsEvent> session, long id, CcsRequest request) {
-        session.refuse(id, new Refused("EAGAIN", "not now"));
-    }
-
-    @Override
-    public void receivedInternal(Session<CcsReply, CcsEvent> session, long id, InternalRequest request) {
+        if (!(request instanceof CcsRequest.ProbesQuery)) {
+            session.refuse(id, new Refused("EAGAIN", "not now"));
+            return;
+        }
         probed = true;
         var frozen = new KernelReport.Waiting("files", "/srv", true, Wait.QUORUM, List.of(), Long.MAX_VALUE, true);
-        session.replyInternal(id, new InternalReply.Probes(List.of(MemberProbes
+        session.reply(id, new CcsReply.Probes(List.of(MemberProbes
                 .only(NodeReadiness.unknown("amcluster2", "")).with(new KernelReport("", List.of(frozen))))));
     }
 

@@ -16,10 +16,10 @@ import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.Survey;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Display;
-import org.quorate.wire.internal.ServiceFacts;
 
 /** A cluster of n1, n2 and n3 as n1 sees it, judged by the real rules. It is healthy until a test changes it. */
 final class Scene {

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.config.AcceptedWarning;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
+import org.quorate.protocol.rgmanager.ResourceFact;
+import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
@@ -25,8 +27,6 @@ import org.quorate.system.WaitNote;
 import org.quorate.tools.admin.change.WrongInput;
 import org.quorate.tools.cli.Display;
 import org.quorate.tools.cli.DisplayWidth;
-import org.quorate.wire.internal.ResourceFact;
-import org.quorate.wire.internal.ServiceFacts;
 
 class StatusScreenTest {
     private final Scene scene = new Scene();

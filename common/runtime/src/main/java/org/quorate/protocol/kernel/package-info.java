@@ -1,0 +1,2 @@
+/** What dlmd tells other programs of the kernel's lockspaces. */
+package org.quorate.protocol.kernel;

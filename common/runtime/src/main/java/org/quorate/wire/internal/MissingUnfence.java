@@ -1,4 +1,0 @@
-package org.quorate.wire.internal;
-
-/** A fence device that calls a member off because it has not been unfenced there. It is also a failed check. */
-public record MissingUnfence(String node, String device) {}

@@ -1,4 +1,0 @@
-package org.quorate.wire.internal;
-
-/** A fence device has said that a node is on, with their present settings. {@code atMs} is wall-clock time. */
-public record PassedTest(String node, String device, long atMs) {}
